@@ -79,7 +79,7 @@ test.serial('a consumer’s case goes from the sheet to the sub-committee, on a 
     await send('บันทึกผล')
   }
   await page.getByText('ภายใน 13 ก.พ. 2570').first().waitFor()
-  await next('ส่งคณะอนุกรรมการ')
+  await next('ส่งเรื่องให้คณะอนุกรรมการ')
   await fill({ความเห็นของศูนย์: 'ควรให้ร้านคืนเงิน'})
   await send('ออกหนังสือส่งเรื่อง')
   await page.getByRole('link', {name: 'เสนอเข้าที่ประชุม'}).click()

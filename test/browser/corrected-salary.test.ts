@@ -92,7 +92,7 @@ test.serial('HR puts a round right before and after its order, which the governo
 
   await hr.goto(round)
   for (const ending of ['/publication', '/letters', '/payer']) await send(hr, ending)
-  t.notRegex(await textOf(hr), /ประกาศ แจ้งผล และส่งหน่วยเบิกจ่าย/)
+  t.notRegex(await textOf(hr), /ประกาศ แจ้งผล และส่งบัญชีให้หน่วยเบิกจ่าย/)
 
   await open(hr, pool, name)
   t.regex(await textOf(hr), /ผลงานเด่น.*29,000 บาท/s)

@@ -22,9 +22,9 @@ test.serial('an official and his superior agree on a plan out of an appraisal', 
   await press(official, '/agreement')
 
   await head.goto('/')
-  await head.getByRole('link', {name: 'เห็นชอบแผนพัฒนารายบุคคล'}).click()
+  await head.getByRole('link', {name: 'พิจารณาให้ความเห็นชอบแผนพัฒนารายบุคคล'}).click()
   await press(head, '/agreement')
-  t.regex(await head.locator('main').innerText(), /ตกลงกันแล้ว/)
+  t.regex(await head.locator('main').innerText(), /ทั้งสองฝ่ายเห็นชอบแผนแล้ว/)
   await follow(head, '/follow-up')
   await fillIn(head, {progress: 'done', result: 'ประสานงานได้ดีขึ้น', hours: '15'})
 

@@ -36,7 +36,7 @@ test.serial('the HR officer closes a year of ethics and ITA with six produced pa
     await page.goto(path)
     await page.locator('#next').getByRole('link', {name: 'ปิดปี'}).click()
     await send('ปิดปี')
-    t.true(await page.getByText('ปิดปีเมื่อ 28 ก.ย. 2570').isVisible())
+    t.true(await page.getByText('ปิดภารกิจประจำปีเมื่อ 28 ก.ย. 2570').isVisible())
   }
 
   const ethics = await open(/^จริยธรรม/)

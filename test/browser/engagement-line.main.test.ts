@@ -113,7 +113,7 @@ test.serial('from an item of the plan to verified closure, everybody clicking an
   await follow(chief, '/opening')
   await fillIn(chief, {onDay: today})
 
-  await blocked(t, chief, engagement, /ยังไม่ได้ทำ 1 ข้อ/, 'สิ้นสุดการปฏิบัติงาน')
+  await blocked(t, chief, engagement, /ยังไม่ได้ปฏิบัติ 1 ข้อ/, 'สิ้นสุดการปฏิบัติงาน')
   const met = {heldOn: today, place: 'ห้องประชุม', attendees: 'นายหนึ่ง', minutes: 'ชี้แจงขอบเขต'}
   const meet = async (kind: string) => {
     await auditor.goto(`${engagement}/meetings`)

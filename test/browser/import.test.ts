@@ -77,7 +77,7 @@ test.serial('HR sends the workbook of the office, sees what it would do, and has
   t.is(await page.locator('tbody tr:has(.problems)').count(), 30)
   await page.locator('tr:has(.problems)', {hasText: '31 เม.ย. 2518'}).getByText('เดือนเมษายนมี 30 วัน').waitFor()
 
-  await describeUntil(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
+  await describeUntil(page, () => confirm(page, 'นำข้อมูลเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
   await page.goto('/personnel/officials')
   await page.getByText('บุคลากร 390 คน').waitFor()
 })
@@ -88,10 +88,10 @@ test.serial('an import is taken back for as long as nobody has worked on with it
   await page.goto('/personnel/imports')
   await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'คลังจังหวัด.xlsx', mimeType: workbookType, buffer})
   await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'พร้อมนำเข้า')
-  await describeUntil(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
+  await describeUntil(page, () => confirm(page, 'นำข้อมูลเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
   const count = () => house().deps.db.selectFrom('official').select('id').execute()
   t.is((await count()).length, 392)
-  await describeUntil(page, () => confirm(page, 'ย้อนกลับการนำเข้า', 'ยืนยันการยกเลิก'), 'ย้อนกลับการนำเข้าแล้ว')
+  await describeUntil(page, () => confirm(page, 'ย้อนกลับการนำเข้า', 'ยืนยันการย้อนกลับ'), 'ย้อนกลับการนำเข้าแล้ว')
   t.is((await count()).length, 390)
   await page.goto(`/personnel/officials?q=${encodeURIComponent(person(1).surname as string)}`)
   await page.getByText('ไม่พบบุคลากรตามที่ค้นหา').waitFor()
@@ -127,9 +127,9 @@ test.serial(
     t.deepEqual(await tooWide(page), [])
     await page.getByLabel('คอลัมน์ “รับจริง” คือข้อมูลใด').selectOption('เงินเดือน')
     // whoever forgets to have it read again gets that, not the rows of before
-    await describeUntil(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'พร้อมนำเข้า')
+    await describeUntil(page, () => confirm(page, 'นำข้อมูลเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'พร้อมนำเข้า')
     await tab(page, 'ใหม่ 8').waitFor()
-    await describeUntil(page, () => confirm(page, 'นำเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
+    await describeUntil(page, () => confirm(page, 'นำข้อมูลเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
     const stored = house().deps.db.selectFrom('official').selectAll().where('surname', '=', 'พลอยงาม')
     t.like(await stored.executeTakeFirst(), {salary: 1_890_000, positionLevel: 'ปฏิบัติการ'})
 

@@ -61,7 +61,7 @@ test.serial(
     const member = await house().as('member', {viewport: {width: 375, height: 800}})
     await member.goto(new URL(page.url()).pathname)
     await member.getByRole('button', {name: 'เข้าประชุม'}).click()
-    await member.getByText('ท่านตอบว่าเข้าประชุม').waitFor()
+    await member.getByText('ท่านตอบรับเข้าประชุมแล้ว').waitFor()
 
     const people = await begin(page)
     await page.getByRole('button', {name: 'เริ่มพิจารณา'}).first().click()

@@ -147,7 +147,7 @@ async function importOfficials(hr: Page): Promise<void> {
   const people = Array.from({length: 400}, (_, at) => person(at + 1, {unit: agency, email: null, ...named[at]}))
   const file = {name: 'บุคลากร.xlsx', mimeType: workbookType, buffer: Buffer.from(await fileOf(people))}
   await send(await open(hr, '/', '/personnel/imports'), {}, file)
-  await hr.locator('summary', {hasText: 'นำเข้าทะเบียนบุคลากร'}).click()
+  await hr.locator('summary', {hasText: 'นำข้อมูลเข้าทะเบียนบุคลากร'}).click()
   await hr.getByRole('button', {name: 'ยืนยันการนำเข้า'}).click()
   await hr.locator('.content-title').getByText('นำเข้าแล้ว', {exact: true}).waitFor()
 }

@@ -82,6 +82,6 @@ test.serial('whole offices get their slips in one form, and HR confirms their he
   await hr.locator('[name="doneOn"]').fill('4/1/2570')
   await send()
   await hr.getByRole('link', {name: 'สมศรี'}).click()
-  await hr.getByText('บันทึกจากกระดาษเมื่อ').waitFor()
+  await hr.getByText('บันทึกจากเอกสารกระดาษเมื่อ').waitFor()
   t.deepEqual([await axe(hr), await tooWide(hr)], [[], []])
 })

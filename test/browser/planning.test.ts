@@ -87,7 +87,7 @@ test.serial(
     await link(chief, 'รวบรวมขอบเขตงานตรวจสอบทั้งหมด').click()
     await chief.getByText('ยังไม่มีรายการ').waitFor()
     await confirm(chief, 'คัดลอกจากปี 2570')
-    await chief.getByText('คัดลอกมา 12 เรื่อง').waitFor()
+    await chief.getByText('คัดลอกแล้ว 12 เรื่อง').waitFor()
 
     const auditor = await as('auditor')
     await auditor.goto('/audit/universe?year=2571')
@@ -122,7 +122,7 @@ test.serial(
 
     await auditor.goto(plan)
     const left = auditor.locator('#left-out')
-    await left.locator('tr', {hasText: road}).getByRole('link', {name: 'ใส่ในแผน'}).click()
+    await left.locator('tr', {hasText: road}).getByRole('link', {name: 'บรรจุในแผน'}).click()
     await addAudit(auditor)
     for (let explained = 0; (await left.getByText('ยังไม่ได้ระบุเหตุผล').count()) > 0; explained++) {
       await left.locator('tr', {hasText: 'ยังไม่ได้ระบุเหตุผล'}).getByRole('link', {name: 'ระบุเหตุผล'}).first().click()

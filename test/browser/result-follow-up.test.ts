@@ -24,7 +24,7 @@ test.serial('an assigned breach is found on Today, explained, and excepted by a 
   await second.goto(page.url())
   await second.getByLabel('ตรงกับเอกสารที่ลงนาม').check()
   await second.getByRole('button', {name: 'บันทึกผล'}).click()
-  await second.getByText('ตรวจเทียบแล้ว').first().waitFor()
+  await second.getByText('ผ่านการตรวจเทียบและมีผลแล้ว').first().waitFor()
   await page.locator('main a[href^="/compliance/results/"]').click()
   await heading(page, 'วันพ้นจากราชการ').waitFor()
   t.true(await page.getByText('ยกเว้นถึง 31 มี.ค. 2570').isVisible())

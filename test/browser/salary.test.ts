@@ -44,8 +44,8 @@ test.serial(
     await hr.getByRole('radio', {name: /1 เม.ย. 2570/}).check()
     await press('เริ่มรอบ')
     const round = new URL(hr.url()).pathname
-    await follow(/ยังไม่ได้ยืนยันเรื่องคำพิพากษา/)
-    await hr.getByLabel('เป็นราชการส่วนภูมิภาคทั้งหมด').check()
+    await follow(/ยังไม่ได้ยืนยันว่าต้องคำพิพากษา/)
+    await hr.getByLabel('อยู่ในราชการส่วนภูมิภาคทั้งหมด').check()
     await hr.getByLabel('ไม่มีผู้ถูกลงโทษ').check()
     await press('บันทึก')
     await follow(office)

@@ -43,7 +43,7 @@ test('a sample to its conclusion: planned, drawn, ticked on a phone, and put int
   await follow('คำนวณขีดจำกัดบน')
   await page.getByRole('radio', {name: 'จำนวนเงินที่ผิดพลาด'}).check()
   await box(page, 'จำนวนตัวอย่างที่ตรวจ').fill('145')
-  await box(page, 'สัดส่วนที่ผิด').fill('1, 1, 1')
+  await box(page, 'สัดส่วนข้อผิดพลาด').fill('1, 1, 1')
   await submit()
   await shows('ขีดจำกัดบนร้อยละ 5.27')
 
@@ -69,7 +69,7 @@ test('a sample to its conclusion: planned, drawn, ticked on a phone, and put int
     await item.getByRole('group', {name: 'มีใบเสร็จรับเงิน'}).getByLabel('ไม่ผ่าน').check()
     await item.getByLabel('ยอดที่ถูกต้อง').fill(audited)
     await item.getByLabel('สิ่งที่พบ').fill('ใบเสร็จไม่ครบ')
-    for (const rest of await page.getByLabel('ช่องที่เว้นว่างถูกต้องทั้งหมด').all()) await rest.check()
+    for (const rest of await page.getByLabel('ทุกช่องที่เว้นว่างมีผลการตรวจถูกต้อง').all()) await rest.check()
     await submit()
   }
   // 200,000 as found, and a sixteenth of the 2,178,990 that were sampled

@@ -166,7 +166,7 @@ test.serial('a conflict is shown beside the bar, where a warning is accepted wit
   await panel.getByText('22 พ.ย. 2570').waitFor()
   t.is(await panel.getByRole('button', {name: 'บันทึก'}).count(), 0, 'no reason allows one audit twice on a day')
   await type('Escape', 'Shift+ArrowRight', 'Enter')
-  await panel.getByLabel('ไม่อยู่ในช่วงนี้').waitFor()
+  await panel.getByLabel('ไม่อยู่ปฏิบัติงาน').waitFor()
   const preview = (await page.locator('.gantt-preview').boundingBox())!
   const box = (await panel.boundingBox())!
   const bar = (await page.locator('.gantt-moving').boundingBox())!
@@ -218,7 +218,7 @@ test.serial('a team is given the first days when all are free', async (t) => {
   await page.goto(chief.client.url + scheduleYear)
   await follow(page, 'จัดลงปฏิทิน')
   await page.locator('[name=fromDay]').fill('3/11/2570')
-  await press(page, 'หาช่วงแรกที่ทุกคนว่าง')
+  await press(page, 'ค้นหาช่วงแรกที่ทุกคนว่าง')
   await page.getByText('ช่วง 15–26 พ.ย. 2570').waitFor()
   t.deepEqual(await faultsOn(page), [])
   await page.locator('[name=toDay]').press('Enter')

@@ -53,11 +53,11 @@ test.serial(
     await atProvider(first)
     await isSound(first, 'ยืนยันว่าเป็นบัญชีของท่าน')
     await typePassword(first, 'เชื่อมบัญชีและเข้าสู่ระบบ')
-    await isSound(first, 'เชื่อมแล้วด้วยเลขประจำตัวประชาชน')
+    await isSound(first, 'เชื่อมบัญชีด้วยเลขประจำตัวประชาชน')
 
     const again = await arrive()
     await atProvider(again)
-    await again.getByText('เชื่อมแล้วด้วยเลขประจำตัวประชาชน').waitFor()
+    await again.getByText('เชื่อมบัญชีด้วยเลขประจำตัวประชาชน').waitFor()
     await again.goto('/')
     await goByMenu(again, '/sign-on/provider')
     await follow(again, 'ทดลองยืนยันตัวตน')
@@ -77,6 +77,6 @@ test.serial(
     await follow(without, 'เชื่อมบัญชีกับ ThaiD')
     await atProvider(without)
     await typePassword(without, 'เชื่อมบัญชีและเข้าสู่ระบบ')
-    await isSound(without, 'ท่านเชื่อมด้วยตนเอง')
+    await isSound(without, 'ท่านเชื่อมบัญชีด้วยตนเอง')
   },
 )

@@ -58,7 +58,7 @@ test.serial('from a bar of the statistics to its people, with another column and
   await page.getByRole('checkbox', {name: 'เงินเดือน'}).check()
   await box(page, 'เก็บไว้ในชื่อ').fill('ใกล้เกษียณ')
   await page.getByRole('button', {name: 'แสดงบัญชี'}).click()
-  await page.getByText('เก็บบัญชี “ใกล้เกษียณ” แล้ว').waitFor()
+  await page.getByText('บันทึกบัญชีรายชื่อ “ใกล้เกษียณ” แล้ว').waitFor()
   t.is(await page.getByRole('columnheader', {name: 'เงินเดือน'}).count(), 1)
   const ages = await page.locator('td[data-label="อายุ (ปี)"]').allInnerTexts()
   t.true(ages.length > 0 && ages.every((age) => /^5[5-9]$/.test(age)))

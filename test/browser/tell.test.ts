@@ -60,7 +60,7 @@ test.serial('a villager tells the centre, gets a letter, reads the result and sa
   t.deepEqual(await tooWide(villager), [])
   await villager.getByRole('radio', {name: 'ช่วยได้', exact: true}).check()
   await press(villager, 'ส่งคำตอบ')
-  await villager.getByText('ได้รับคำตอบแล้ว').waitFor()
+  await villager.getByText('ขอบคุณสำหรับความคิดเห็นของท่าน').waitFor()
   await head.reload()
   t.regex(await head.locator('#told').innerText(), /ช่วยได้/)
 })

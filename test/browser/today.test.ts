@@ -81,7 +81,7 @@ test.serial('a count in the menu opens its requests, and after deciding one the 
   const page = await house().as('governor', {viewport})
   await page.goto('/')
   await page.locator('.rail-count[href$="/personnel/leave"]').click()
-  await page.getByRole('heading', {name: 'การลา: รอท่านอยู่ 2 รายการ'}).waitFor()
+  await page.getByRole('heading', {name: 'การลา: รอท่านดำเนินการ 2 รายการ'}).waitFor()
   const rows = page.locator('.queue a')
   t.is(await rows.count(), 2)
   const second = await rows.last().getAttribute('href')

@@ -22,7 +22,7 @@ test.serial('a letter of the State Audit Office, from registering it to the end 
   }
 
   await page.goto(`${auditor.client.url}/audit/findings`)
-  await follow('บันทึกข้อตรวจพบของหน่วยงานอื่น')
+  await follow('บันทึกข้อตรวจพบของหน่วยตรวจสอบอื่น')
   await page.locator('#f-source').fill('สำนักงานการตรวจเงิน')
   await page.getByRole('option', {name: 'สำนักงานการตรวจเงินแผ่นดิน', exact: true}).click()
   await page.getByRole('combobox', {name: 'หน่วยรับตรวจ'}).fill('สำนักงานคลังจังหวัด')

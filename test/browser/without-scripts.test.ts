@@ -21,7 +21,7 @@ test.serial('without scripts one signs in, seeks, filters and corrects', async (
   await page.getByLabel('ประเภทบุคลากร').selectOption('พนักงานราชการ')
   await page.getByRole('button', {name: 'ใช้ตัวกรอง'}).click()
   t.is(await page.locator('tbody tr').count(), 1)
-  await page.getByRole('link', {name: 'เอาตัวกรอง พนักงานราชการ ออก'}).click()
+  await page.getByRole('link', {name: 'นำตัวกรอง พนักงานราชการ ออก'}).click()
   t.is(await page.locator('tbody tr').count(), 5)
 
   await page.getByRole('link', {name: 'นางปาริชาติ เชื้อราชดี'}).click()
@@ -53,7 +53,7 @@ test.serial('without scripts a workbook is sent, looked at and put into effect',
   await page.getByRole('link', {name: 'ใหม่ 1', exact: true}).waitFor()
   await page.getByRole('link', {name: 'ไม่รับ 1', exact: true}).click()
   t.is(await page.locator('.problems q').innerText(), 'ตามวุฒิ')
-  await page.locator('summary', {hasText: 'นำเข้าทะเบียนบุคลากร'}).click()
+  await page.locator('summary', {hasText: 'นำข้อมูลเข้าทะเบียนบุคลากร'}).click()
   await page.getByRole('button', {name: 'ยืนยันการนำเข้า'}).click()
   await page.getByRole('progressbar').waitFor()
   await runJobs(deps)

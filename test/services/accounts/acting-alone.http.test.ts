@@ -66,7 +66,7 @@ test('a test account of the first day comes before HR, and confirms nothing unti
   t.is(await confirm(early, later), 200)
   const chief = await grant('chief-auditor')
   t.is(await confirm(hr, chief), 200)
-  t.regex((await alertTexts(chief.client))[0] ?? '', /บทบาทของตนยังไม่ผ่านการตรวจสอบ/)
+  t.regex((await alertTexts(chief.client))[0] ?? '', /บทบาทของผู้ยืนยันเองยังไม่ผ่านการตรวจสอบ/)
 })
 
 test('an overseer is closed or revoked only with the order, and the others are told', async (t) => {
@@ -119,7 +119,7 @@ test('HR hears once of every way in which the administrator opens a file or give
   await admin.postJson('/accounts/from-register', {[`take-${unitId}`]: 'yes', delivery: 'slips'})
   t.regex(
     (await alertTexts(hr.client)).toReversed().join('\n'),
-    /^ผูก.*\nผูก.*\nสร้างลิงก์.*\n.*ผู้ดูแลระบบ\nเปลี่ยนชื่อ.*\nเชิญบุคลากร 1 คน.*$/,
+    /^มีการผูก.*\nมีการผูก.*\nมีการสร้างลิงก์.*\n.*ผู้ดูแลระบบ\nเปลี่ยนชื่อ.*\nมีการเชิญบุคลากร 1 คน.*$/,
   )
 })
 

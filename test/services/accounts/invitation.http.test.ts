@@ -72,7 +72,7 @@ test('the form names only the likely head, and finds a typed name within its off
     [`head-${office}`]: page.json().items[0].head.value,
     contactRoles: ['auditee-contact'],
   }
-  t.regex((await admin.postJson(path, {...form, [`contact-${office}`]: 'มาลี ใจดี'})).text, /มีหลายคน.*\(77\)/)
+  t.regex((await admin.postJson(path, {...form, [`contact-${office}`]: 'มาลี ใจดี'})).text, /มากกว่าหนึ่งคน.*\(77\)/)
   await slips(admin, {...form, [`contact-${office}`]: 'มาลี ใจดี (77)'})
   t.like(await grants(), [{officialId: namesake}, {officialId: head}])
   t.is((await admin.getJson(path)).json().items[0].head.value, '')

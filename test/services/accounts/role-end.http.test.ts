@@ -56,7 +56,7 @@ test('a meeting keeps its chair when his role and account end, unless the role w
   t.deepEqual(await chairs(), [true, true, false])
   await end({isMistake: 'on'})
   t.false((await chairs())[0])
-  t.regex((await hr.client.get('/alerts')).text, /เนื่องจากให้บทบาทโดยผิดพลาด/)
+  t.regex((await hr.client.get('/alerts')).text, /โดยระบุว่าให้บทบาทโดยผิดพลาด/)
   t.regex((await admin.client.get(`/accounts/${governor.accountId}`)).text, /ไม่นับว่าเคยมีบทบาทนี้/)
 })
 

@@ -78,7 +78,7 @@ test('an edition that was replaced says so, without the reason', async (t) => {
   const first = await issue(letter)
   const second = await issue(letter, {subjectId: first.row.subjectId, edition: 2, reason: 'สะกดผิด'})
   const {text} = await client.get(first.check)
-  t.regex(text, /มีฉบับแก้ไขออกแทน/)
+  t.regex(text, /มีการออกฉบับแก้ไขแทน/)
   t.notRegex(text, /สะกดผิด/)
   t.false((await client.getJson(second.check)).json().superseded)
 })

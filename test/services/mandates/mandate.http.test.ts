@@ -144,7 +144,7 @@ test('an order for several agencies, within the office only', async (t) => {
   const beyond = order(office, delegate, {office: 'head-of-office', unitId: office.home, agencies: [id(treasury)]})
   const refused = await governor.client.post('/mandates', beyond)
   t.is(refused.status, 422)
-  t.regex(refused.text, /หน่วยงานบางแห่งที่เลือกไม่ได้ขึ้นตรงต่อตำแหน่งดังกล่าว/)
+  t.regex(refused.text, /หน่วยงานบางแห่งที่เลือกไม่ได้อยู่ในสังกัดของตำแหน่งดังกล่าว/)
   const audit = order(office, delegate, {office: 'head-of-office', unitId: office.home, agencies: [office.unit]})
   t.is((await governor.client.post('/mandates', audit)).status, 422, 'the audit unit reports to the governor')
 })
@@ -167,8 +167,8 @@ test('what an order lacks is told at its fields, and what was typed and ticked i
     t.regex(answer.text, new RegExp(`value="${office.id(name)}" (checked|selected)`), name)
   t.deepEqual(await htmlProblems(answer.text), [])
   const days = await office.governor.client.post('/mandates', {...wrong, position: 'ปลัดจังหวัด', limit: '500,000'})
-  t.regex(days.text, /วันสิ้นสุดต้องเป็นวันเดียวกับหรือหลังวันเริ่มต้น/)
-  t.regex(days.text, /วันเริ่มต้นต้องเป็นวันเดียวกับหรือหลังวันที่ของคำสั่ง/)
+  t.regex(days.text, /วันสิ้นสุดต้องไม่อยู่ก่อนวันเริ่มต้น/)
+  t.regex(days.text, /วันเริ่มต้นต้องไม่อยู่ก่อนวันที่ของคำสั่ง/)
 })
 
 test('the order’s scan stands with it; an order with something else instead is not recorded', async (t) => {

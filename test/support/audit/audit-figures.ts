@@ -99,7 +99,7 @@ export async function auditFigures(chief: Client, governor: Client, today: Day):
       followUp: after(followUp, 'ยอดค้างชดใช้รวม'),
       ...inBoth('ยอดค้างชดใช้รวม'),
     },
-    tortBeyondFindings: {followUp: after(followUp, 'นอกเงินค้างส่งคืน'), ...inBoth('นอกเงินค้างส่งคืน')},
+    tortBeyondFindings: {followUp: after(followUp, 'ไม่รวมอยู่ในยอดเงินค้างส่งคืน'), ...inBoth('ไม่รวมอยู่ในยอดเงินค้างส่งคืน')},
     audits: {
       overview: numberIn(audits?.figure),
       list: engagements.items.length + engagements.unopened.length,

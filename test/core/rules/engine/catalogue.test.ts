@@ -187,7 +187,7 @@ test(
       citation: {...(soundRule().citation as Json), certainty: 'recalled'},
       versions: [{...soundVersion(), settings: []}],
     }),
-  `${file}: versions[0].settings: The source of the number days is marked recalled, so the office must be able to change it. Add its name to settings.`,
+  `${file}: versions[0].settings: The source of the number days is marked recalled, so the office must be able to change the value. Add its name to settings.`,
 )
 test(
   'a day of the law that is no date',
@@ -211,7 +211,7 @@ test(
   'no sentence for a rule that can be due',
   refused,
   () => withRule({sentences: {...(soundRule().sentences as Json), due: undefined}}),
-  `${file}: sentences.due: This rule has a deadline (dueOn), so it needs a sentence for results that are due.`,
+  `${file}: sentences.due: This rule has a deadline (dueOn), so it needs a sentence for the "due" outcome.`,
 )
 test(
   'a sentence with a name nothing fills',

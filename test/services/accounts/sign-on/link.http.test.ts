@@ -17,7 +17,7 @@ test('the first time the national id finds the account, afterwards the subject d
   const first = await browser().signOn(pid, '/sign-on?to=/account')
   t.is(first.at.pathname, '/account')
   t.regex(first.text, /ผู้ใช้ somchai/)
-  t.regex(first.text, /เชื่อมแล้วด้วยเลขประจำตัวประชาชน/)
+  t.regex(first.text, /เชื่อมบัญชีด้วยเลขประจำตัวประชาชน/)
   provider.people[pid] = {pid: idOf(2)}
   const again = await browser().signOn(pid, '/sign-on?to=//elsewhere.invalid')
   t.is(again.at.pathname, '/')
@@ -46,7 +46,7 @@ test('an address finds an account only when both sides have confirmed it; a name
   }
   t.deepEqual(await links(), [])
   provider.people.malee = {email, email_verified: true}
-  t.regex((await browser().signOn('malee', '/sign-on?to=/account')).text, /เชื่อมแล้วด้วยอีเมล/)
+  t.regex((await browser().signOn('malee', '/sign-on?to=/account')).text, /เชื่อมบัญชีเมื่อ .* โดยใช้อีเมลที่ยืนยันแล้ว/)
 })
 
 test('whoever has the national id of the governor’s file gets in only with the governor’s password, asked once', async (t) => {
@@ -122,12 +122,12 @@ test('a second person with the id of a linked account, and the first after he en
   t.is((await here.go('/account/sign-on/removal', {})).at.pathname, '/sign-in', 'he has never given the password')
   await here.signOn(pid)
   await here.go(proof, {accountName: 'somchai', password})
-  t.regex((await here.go('/account/sign-on/removal', {})).text, /ยกเลิกการเชื่อมแล้ว.*ยังไม่ได้เชื่อม/s)
+  t.regex((await here.go('/account/sign-on/removal', {})).text, /ยกเลิกการเชื่อมบัญชีแล้ว.*ยังไม่ได้เชื่อม/s)
   t.is((await here.go('/account/sign-on/removal', {})).status, 409)
   t.is((await there.go('/account')).at.pathname, '/sign-in')
   t.is((await late.signOn(pid)).at.pathname, proof)
   minutesLater(deps, 16)
-  t.regex((await late.go(proof, {accountName: 'somchai', password})).text, /หมดเวลา/)
+  t.regex((await late.go(proof, {accountName: 'somchai', password})).text, /การยืนยันตัวตนครั้งนี้หมดอายุ/)
   t.false(late.isIn())
 })
 
@@ -179,7 +179,7 @@ test('Entra verifies an address by xms_edov, which never overrules email_verifie
   await giveAddress(deps, somchai.accountId, email)
   const finds = async (claims: object) => {
     provider.lie = {email, ...claims}
-    return (await browser(admin.cookie).signOn('him', '/sign-on/trial')).text.includes('จะได้รับการเชื่อมกับบัญชี somchai')
+    return (await browser(admin.cookie).signOn('him', '/sign-on/trial')).text.includes('จะเชื่อมบุคคลนี้กับบัญชี somchai')
   }
   for (const xms_edov of [true, '1']) t.true(await finds({xms_edov}))
   for (const xms_edov of [false, '0', undefined]) t.false(await finds({xms_edov}))
@@ -199,7 +199,7 @@ test('somebody of whom the provider tells nothing links it himself, with his pas
   t.is((await his.go(proof, {accountName: 'somchai', password: 'ไม่ใช่รหัสผ่านนี้'})).status, 422)
   t.is((await his.go(proof, {accountName: 'admin', password})).status, 422)
   t.deepEqual(await links(), [])
-  t.regex((await his.go(proof, {accountName: 'somchai', password})).text, /ท่านเชื่อมด้วยตนเอง/)
+  t.regex((await his.go(proof, {accountName: 'somchai', password})).text, /ท่านเชื่อมบัญชีด้วยตนเอง/)
   t.regex((await browser().signOn('him')).text, /ผู้ใช้ somchai/)
   t.is((await his.go(linking)).at.pathname, '/account', 'a link is ended before another is made')
 })

@@ -77,7 +77,7 @@ test('the trial shows each step, signs nobody in and shows neither secret nor na
   const his = browser(admin.cookie)
   const {text} = await his.signOn(pid, '/sign-on/trial')
   t.is(text.match(/>ผ่าน</g)?.length, 6)
-  t.regex(text, /จะได้รับการเชื่อมกับบัญชี somchai/)
+  t.regex(text, /จะเชื่อมบุคคลนี้กับบัญชี somchai/)
   t.regex(text, /x-xxxx-xxxxx-/)
   t.false(text.includes(pid) || text.includes(clientSecret.slice(0, -1)))
   t.true(his.cookies().includes(admin.cookie))
