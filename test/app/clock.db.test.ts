@@ -112,7 +112,7 @@ onceOf(test)('a year of the Buddhist Era is refused with the cause, before anyth
   move(198_327)
   for (const {code, text} of [await node('src/main.ts'), await run('migrate'), await run('restore', 'README.md')]) {
     t.is(code, 1)
-    t.regex(text, /the year 25\d\d, which looks like a year of the Buddhist Era/)
+    t.regex(text, /the year 25\d\d, which appears to be a Buddhist Era year/)
   }
   t.deepEqual(readdirSync(folder), ['days'])
   move(0)
