@@ -65,7 +65,7 @@ test('telling the result of a decided case raises no alert', async (t) => {
 test('while the second person is away, the keeper admits the governor, who then compares the scan', async (t) => {
   const {governor, hr, record, admit, state} = await withCase(t, 'auditor')
   const sent = await record('screened', dismissed)
-  t.regex((await read(hr, sent.location ?? '')).status.text, /ให้อ่านตามคำสั่ง/)
+  t.regex((await read(hr, sent.location ?? '')).status.text, /เพิ่มผู้อ่านตามคำสั่ง/)
   t.is((await admit(governor)).status, 303)
   await compared(governor.client, sent)
   t.is(await state(), 'closed-no-accusation')
