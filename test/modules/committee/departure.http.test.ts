@@ -103,6 +103,7 @@ test('the secret task of somebody who has left returns to the secretary, who pas
   t.deepEqual([await opens(task), await isOnToday(secretary, list)], [200, false])
   await leave(from.officialId, '15/1/2570')
   t.deepEqual([await opens(task), await isOnToday(secretary, list)], [404, true])
+  t.false((await secretary.getJson('/')).text.includes(from.name), 'Today does not quote a secret task')
   t.like((await secretary.getJson(list)).json().items, [{hasOwner: false}])
   const {of, pass} = await kind('committee', 'resolutionTask', keeper)
   const [item] = await of(from)

@@ -141,10 +141,12 @@ export async function countOverdue(db: Reader, ability: Ability, today: string) 
   return {count: Number(row?.count ?? 0), dueOn: row?.dueOn ?? null}
 }
 
-/** The tasks that `countOverdue` counts. */
+/** The tasks that `countOverdue` counts, except those of secret items, which Today must not quote. */
 export const listOverdue = (db: Reader, ability: Ability, today: string, limit: number) =>
   overdue(db, {rows: visible(ability, 'edit', 'Resolution', 'resolution'), today})
+    .innerJoin('agendaItem', 'agendaItem.id', 'resolutionTask.itemId')
     .select(['resolutionTask.id', 'resolutionTask.what', 'resolutionTask.who', 'resolutionTask.dueOn'])
+    .where('agendaItem.secrecy', '=', 'open')
     .orderBy('resolutionTask.id')
     .limit(limit)
     .execute()

@@ -6,6 +6,7 @@ import {taskPath, tasksPath} from './register.ts'
 export const registerTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const today = clock.today()
   const {count, dueOn} = await countOverdue(db, ability, today)
+  // If a task is secret, the list is shorter than the count, so Today shows only the count.
   const named = await readItems(count, async () =>
     (await listOverdue(db, ability, today, maxItems)).map((row) => {
       const about = asText(`${row.what} · ${row.who}`)
