@@ -117,7 +117,7 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     const change = () => officialIn(deps, treasury, {onProbationSince: '2026-06-01', probationEvaluations: 0})
     const isNew = async () => (await latest(deps)).content.includes('พ้นจากการนับ 1')
     const second = await as({roles: ['chief-auditor']})
-    return {deps, office: hr, signer: governor, second, change, shows: /มีเพิ่ม 1 รายการ/, isNew}
+    return {deps, office: hr, signer: governor, second, change, shows: /มีรายการเพิ่มขึ้น 1 รายการ/, isNew}
   },
   async 'a letter of the centre after a shorter period'(t) {
     const {deps, head, officer, chief, sorted, on} = await linkOffice(t)

@@ -50,7 +50,7 @@ test('a name has at most 255 characters, counted as people count them', (t) => {
   t.true(readPersonName('𠮷'.repeat(255)).ok)
   const problem = problemOf(readPersonName('ก'.repeat(256)))
   t.deepEqual(problem, {key: 'person.name.tooLong', values: {length: 256, longest: 255}})
-  t.regex(said(problem!).th, /256.*255/)
+  t.regex(said(problem!).th, /ไม่เกิน 255.*ยาว 256/)
 })
 
 test('the title joins the first name without a space', (t) => {

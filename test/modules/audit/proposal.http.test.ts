@@ -71,7 +71,7 @@ test('kin and a declared interest keep auditors from an item that has no engagem
   const {items, unfit} = await read(chief, proposalYear)
   t.deepEqual(items, [])
   t.is(unfit[0].missing, 30)
-  t.regex(unfit[0].reasons.join(), /ไม่มีผู้ตรวจสอบที่เป็นอิสระ.*นายสอง ใจดี: อาจมีส่วนได้เสีย/)
+  t.regex(unfit[0].reasons.join(), /ไม่มีผู้ตรวจสอบที่เป็นอิสระ.*นายสอง ใจดี เนื่องจากอาจมีส่วนได้เสีย/)
   t.notRegex((await chief.client.get(proposalYear)).text, /ร้านใจดี|สมหญิง/)
 })
 

@@ -133,8 +133,11 @@ test('an assessment is judged as of its completion: neither late typing nor remo
 
 test('the forms of the acknowledgement and the confirmation say when the next one is due', async (t) => {
   const {auditor, owner, auditorPage, unit} = await yearlyOffice(t)
-  t.regex((await auditor.client.get(`${auditorPage}/acknowledgement`)).text, /วันนี้ ต้องรับทราบครั้งถัดไปภายใน 12 เดือน/)
-  t.regex((await owner.get(`/audit/units/${unit}/confirmation`)).text, /วันนี้ ต้องยืนยันครั้งถัดไปภายใน 12 เดือน/)
+  t.regex(
+    (await auditor.client.get(`${auditorPage}/acknowledgement`)).text,
+    /วันที่ปัจจุบัน ทั้งนี้ ต้องรับทราบครั้งถัดไปภายใน 12 เดือน/,
+  )
+  t.regex((await owner.get(`/audit/units/${unit}/confirmation`)).text, /วันที่ปัจจุบัน ทั้งนี้ ต้องยืนยันครั้งถัดไปภายใน 12 เดือน/)
 })
 
 test('a year before the first check owes no ethics or training, even if an earlier release found breaches', async (t) => {

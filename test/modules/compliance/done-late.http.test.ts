@@ -89,5 +89,5 @@ test('a result that former conditions found is not described with the current se
   t.regex((await read(first)).sentence, /11 มีนาคม/)
   const grounds = JSON.stringify({reasons: [['issuedOn', 'known', true, '2027-01-10', true]]})
   await deps.db.updateTable('ruleResult').set({grounds}).where('ruleId', '=', rule).execute()
-  t.regex((await read(first)).sentence, /^กำลังตรวจ/)
+  t.regex((await read(first)).sentence, /^ระบบกำลังตรวจรายการนี้/)
 })

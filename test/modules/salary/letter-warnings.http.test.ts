@@ -13,7 +13,7 @@ test('the signer of salary letters is warned of a result that must be amended', 
     .where('state', '=', 'ordered')
     .executeTakeFirstOrThrow()
   const pages = [`/personnel/salary-rounds/${roundId}/letters/print`, `/personnel/salary-rounds/results/${id}/print`]
-  const warning = /ข้อควรทราบสำหรับผู้ลงนาม.*ผลของ.*ต้องแก้ไข/s
+  const warning = /ข้อควรทราบสำหรับผู้ลงนาม.*ผลการเลื่อนของ.*ต้องแก้ไข/s
   for (const page of pages) t.notRegex(await printedText(hr, page), warning)
   await deps.db.updateTable('salaryLine').set({toAmend: 1}).where('id', '=', id).execute()
   for (const page of pages) t.regex(await printedText(hr, page), warning)

@@ -74,7 +74,7 @@ test('a cause quotes no record, and only the administrator sees it', async (t) =
   const fault = await failWith(new TypeError('Somchai'), head.accountId)
   for (const page of [fault, await failWith(refusal), await failWith(refusal, head.accountId)]) {
     const {text, json} = await admin.getJson(page)
-    t.regex(json().cause, /TypeError|refused/)
+    t.regex(json().cause, /TypeError|rejected/)
     t.notRegex(text, /Somchai/)
   }
   t.like((await admin.as(head.cookie).getJson(fault)).json(), {cause: null, error: null})

@@ -261,7 +261,7 @@ for (const [kind, {titles}] of Object.entries(importFacts)) {
       await runJobs(deps)
       const read = await previewAfter(client, answered)
       t.like(read, {problems: null, questions: {length: 0}})
-      t.true(read.html.includes(`อ่าน “${title}” แล้ว`))
+      t.true(read.html.includes(`ระบบรวม “${title}” ไว้ด้วย`))
     }
   })
 }
@@ -281,7 +281,7 @@ once('a program is not asked about a title, and gets a remark', async (t) => {
   body.append('file', new Blob([bytes]), 'ก.csv')
   const headers = {cookie: client.cookie ?? '', origin: client.url, accept: 'application/json'}
   const answer = await fetch(client.url + path, {method: 'POST', body, headers})
-  t.regex(await answer.text(), /"remarks":\["อ่าน “วันลา เมษายน - กันยายน 2570” แล้ว/)
+  t.regex(await answer.text(), /"remarks":\["ระบบรวม “วันลา เมษายน - กันยายน 2570” ไว้ด้วย/)
 })
 
 for (const [kind, {exports}] of Object.entries(importFacts)) {

@@ -38,7 +38,7 @@ test(
   "a decorator of the library's own",
   refused,
   () => requiring({fact: 'urgent', operator: 'not:equal', value: true}),
-  `${at}.all[0].operator: There is no operator not:equal. Did you mean notEqual?`,
+  `${at}.all[0].operator: Unknown operator: not:equal. Did you mean notEqual?`,
 )
 test(
   'an empty all',

@@ -36,7 +36,7 @@ test('all that is ready is published in one step, and anybody reads it', async (
   t.is((await head.postJson(`${open.address}/publication`, {items: ['O1']})).status, 403)
   t.is((await hr.postJson(`${open.address}/publication`, {items: ['O1', 'O23']})).status, 409, 'there is no plan yet')
   t.is((await nobody.get('/open/2570/O1')).status, 404, 'all or none')
-  t.regex((await hr.get(`${open.address}/publication`)).text, /อ่านก่อน: O17/)
+  t.regex((await hr.get(`${open.address}/publication`)).text, /ดูตัวอย่าง: O17/)
   await publishReady(hr, open.address, readyAtOnce)
   t.is((await hr.postJson(`${open.address}/publication`, {items: ['O1']})).status, 409, 'a second tab')
   t.deepEqual(

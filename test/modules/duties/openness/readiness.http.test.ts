@@ -82,7 +82,8 @@ test('an edition that an earlier release published without figures is flagged on
   t.deepEqual(await readFlags(totals('4')), [false, false])
   t.deepEqual(await readFlags(totals('*')), [true, true])
   t.deepEqual(await readFlags(totals('ไม่มี'), 2568), [true, true])
-  t.deepEqual(await readFlags({text: 'สำนักงานยังไม่ได้เริ่มบันทึกข้อมูลส่วนนี้ในระบบ จึงไม่มีตัวเลขของช่วงเวลานี้'}), [true, true])
+  // Earlier releases stored this wording. It does not follow the current message.
+  t.deepEqual(await readFlags({text: 'สำนักงานยังไม่ได้เริ่มบันทึกข้อมูลส่วนนี้ในระบบ จึงไม่ทราบจำนวนของช่วงเวลานี้'}), [true, true])
 })
 
 test('the staff balance explains an opening figure that differs from the published report', async (t) => {

@@ -38,7 +38,7 @@ test('the days to answer an amendment are the office’s own, and the form says 
   const form = `/audit/findings/${await office.issued()}/editions/amendment`
   const offered = async () => (await read(office.auditor, form)).form.fields.answerDays
   t.is((await offered()).value, '15')
-  t.regex((await offered()).help, /สำนักงานกำหนดเอง/)
+  t.regex((await offered()).help, /ค่าเริ่มต้นเป็นไปตามการตั้งค่าของสำนักงาน/)
   const administrator = await office.staff('administrator', 'ผู้ดูแลระบบ')
   await send(t, administrator, '/settings/audit.answerAnewDays', {value: '7', reason: 'ตามบันทึก'})
   t.is((await offered()).value, '7')

@@ -90,7 +90,7 @@ test('the file offers its cards and orders to HR, and neither to a mere reader',
   const {deps, nobody, client, unitId, path} = await hrOffice(t, {onProbationSince: '1/10/2569'})
   const {text} = await client.get(path)
   t.deepEqual(await htmlProblems(text), [])
-  t.is(new Set(text.match(/correction\?card(=|&#x3D;)\w+/g)).size, 5)
+  t.is(new Set(text.match(/correction\?card(=|&#x3D;)\w+/g)).size, 6)
   const {orderMenu} = (await client.getJson(path)).json()
   const started = []
   for (const {href} of orderMenu) started.push((await client.getJson(href)).json().form.fields.kind.value)
