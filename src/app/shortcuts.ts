@@ -34,7 +34,7 @@ const meetings: Shortcut = {
   href(caller, tasks) {
     const [next] = tasks.filter(({kind}) => kind === 'meeting').sort((a, b) => `${a.dueOn}`.localeCompare(`${b.dueOn}`))
     const path = /^\/meetings\/\w{26}/.exec(next?.href ?? '')?.[0]
-    return path ? `${path}#agenda` : allMeetings.href(caller, tasks)
+    return path || allMeetings.href(caller, tasks)
   },
 }
 const resolutions = link('home.shortcut.resolutions', 'gavel', '/resolutions', 'read', 'Resolution')

@@ -83,3 +83,11 @@ test('leave that is counted by agency says for how many people the figures are n
   const unrecorded = Number(total.sums.at(-1))
   t.true(unrecorded > 0 && unrecorded <= total.count, `${unrecorded} of ${total.count}`)
 })
+
+test('the list of findings links to the amounts that each agency still owes', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const chief = await signedIn(deps, await serve(t, deps), 'chief-auditor')
+  const [, href = ''] = /<a href="([^"]+)">ดูยอดเงินค้างส่งคืน/.exec((await chief.get('/audit/findings')).text) ?? []
+  t.is(href, '/audit/findings?countBy=agency')
+  t.deepEqual((await chief.getJson(href)).json().counts.total.sums, ['481,000'])
+})

@@ -340,6 +340,6 @@ test('a member’s first shortcut opens the next agenda, and an agency is told t
   const client = await serve(t, deps)
   const read = async (account: string, path: string) =>
     (await (await signedIn(deps, client, account)).getJson(path)).json()
-  t.regex((await read('member', '/')).shortcuts[0].href, /^\/meetings\/\w{26}#agenda$/)
+  t.regex((await read('member', '/')).shortcuts[0].href, /^\/meetings\/\w{26}$/)
   t.is((await read('unit-contact', '/audits')).upcoming, 'ยังไม่มีหนังสือแจ้งการตรวจสอบครั้งต่อไป')
 })
