@@ -79,7 +79,7 @@ test('leave that is counted by agency says for how many people the figures are n
   const deps = await seeded(t, exampleProvince)
   const head = await signedIn(deps, await serve(t, deps), 'hr-head')
   const {sumHeadings, total} = (await head.getJson('/personnel/leave/officials?countBy=agency')).json().counts
-  t.is(sumHeadings.at(-1), 'ผู้ที่ข้อมูลยังไม่ครบ (คน)')
+  t.is(sumHeadings.at(-1), 'บันทึกยังไม่ครบ (คน)')
   const unrecorded = Number(total.sums.at(-1))
   t.true(unrecorded > 0 && unrecorded <= total.count, `${unrecorded} of ${total.count}`)
 })

@@ -105,7 +105,7 @@ test.serial('a half-year from three agencies to the province’s score', async (
   }
 
   await hr.goto(`${province}/reports/6/results`)
-  await hr.getByText('ได้รับผลจากผู้รับตัวชี้วัดแล้ว 3 จาก 3 ราย').first().click()
+  await hr.getByText('มีผลจากผู้รับตัวชี้วัด 3 จาก 3 ราย').first().click()
   await enter(hr, {'ข้อ 1 ใช้ผลจากผู้รับตัวชี้วัด': 'ผลรวม 82.5', 'ข้อ 2 ใช้ผลจากผู้รับตัวชี้วัด': 'ผลรวม 32'})
   const governor = await house().as('governor')
   await governor.goto('/agreements/dashboard')

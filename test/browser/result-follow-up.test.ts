@@ -14,7 +14,7 @@ test.serial('an assigned breach is found on Today, explained, and excepted by a 
   await page.getByRole('button', {name: 'บันทึกคำชี้แจง'}).click()
   await page.getByText('บันทึกคำชี้แจงแล้ว').waitFor()
   await openMenu(page)
-  await page.getByRole('link', {name: 'ลงนามอนุมัติในเอกสาร'}).click()
+  await page.getByRole('link', {name: 'อนุมัติเป็นเอกสาร'}).click()
   const typed = {evidence: 'หนังสือหารือกรม', untilOn: '31/3/2570', doneOn: '21/12/2569', signer: 'นายปลัด กระทรวง'}
   for (const [name, text] of Object.entries(typed)) await page.locator(`[name=${name}]`).fill(text)
   await page.locator('[name=scans]').setInputFiles({name: 'อนุมัติ.pdf', mimeType: 'application/pdf', buffer: samples.pdf})
@@ -24,7 +24,7 @@ test.serial('an assigned breach is found on Today, explained, and excepted by a 
   await second.goto(page.url())
   await second.getByLabel('ตรงกับเอกสารที่ลงนาม').check()
   await second.getByRole('button', {name: 'บันทึกผล'}).click()
-  await second.getByText('ผ่านการตรวจเทียบและมีผลแล้ว').first().waitFor()
+  await second.getByText('ตรวจเทียบแล้ว').first().waitFor()
   await page.locator('main a[href^="/compliance/results/"]').click()
   await heading(page, 'วันพ้นจากราชการ').waitFor()
   t.true(await page.getByText('ยกเว้นถึง 31 มี.ค. 2570').isVisible())

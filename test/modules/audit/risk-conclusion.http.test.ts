@@ -24,7 +24,7 @@ test('an assessment is concluded only when every subject is scored or its last s
   await send(t, auditor, `${road}/risk`, scores('1'))
   const early = await chief.client.post(`${risk}/conclusion`, conclusion)
   t.is(early.status, 409)
-  t.regex(early.text, /ยังไม่ได้ให้คะแนน 2 เรื่อง จากทั้งหมด 3 เรื่อง/)
+  t.regex(early.text, /ยังไม่มีคะแนน 2 จาก 3 เรื่อง/)
   t.regex(early.text, /ภาพรวม<\/textarea>/)
   const {options} = (await read(chief, `${risk}/carry?year=2572`)).form.fields.things
   t.deepEqual(
@@ -83,7 +83,7 @@ test('the rule on high risks is not met by an assessment that was concluded with
   const auditors = (await read(chief, '/audit/auditors')).items.map((each: {id: string}) => each.id)
   await send(t, chief, `${plan}/items`, item({agency: id('สำนักงานคลังจังหวัดมุกดาหาร'), auditors}))
   for (const page of [plan, `${plan}/print`, `${risk}?year=2571`, `${risk}/print?year=2571`, '/audit?year=2571'])
-    t.regex((await chief.client.get(page)).text, /ยังไม่ได้ให้คะแนน 12 เรื่อง จากทั้งหมด 13 เรื่อง/, page)
+    t.regex((await chief.client.get(page)).text, /ยังไม่มีคะแนน 12 จาก 13 เรื่อง/, page)
 })
 
 test('the governor signs a plan that tells of unscored subjects, and one that went up without telling', async (t) => {

@@ -22,7 +22,7 @@ test('a secret ballot that kept a challenged member is stated, corrected and rem
   const counted = () =>
     deps.db.selectFrom('resolution').select(['present', 'challengedPresent', 'keepVotesFor', 'unchallenged']).execute()
   await record({...plain, ...row(items[0], {outcome: 'resolved'}), ...ballot(items[0], members[2], '4')})
-  t.regex(await printed(), /มาลี.*ถูกคัดค้าน แต่ที่ประชุมให้ร่วมพิจารณา.*เห็นชอบให้ร่วมพิจารณาต่อ 4 เสียง จากกรรมการที่ไม่ถูกคัดค้าน 5 คน/)
+  t.regex(await printed(), /มาลี.*ถูกคัดค้าน แต่ที่ประชุมให้ร่วมพิจารณา.*ให้อยู่ต่อ 4 เสียง จากกรรมการที่ไม่ถูกคัดค้าน 5 คน/)
   t.deepEqual(await counted(), [{present: 6, challengedPresent: 1, keepVotesFor: 4, unchallenged: 5}])
   t.is((await members[2]?.client.get(items[0] ?? ''))?.status, 200)
   await record({...ballot(items[0], members[2], '5'), ...ballot(items[0], members[3], '5', 1)})

@@ -18,7 +18,7 @@ test('whoever left the room for an item is told that it is withheld, not that th
   await send(t, secretary, `${meeting}/ending`)
   await send(t, secretary, `${meeting}/minutes`)
   await send(t, secretary, `${meeting}/minutes/sending`)
-  const text = 'ไม่แสดงเรื่องที่ 4.1 เนื่องจากท่านไม่ได้ร่วมพิจารณาเรื่องดังกล่าว'
+  const text = 'เรื่องที่ 4.1 ไม่แสดงให้ท่าน เพราะท่านไม่มีส่วนร่วมในเรื่องนั้น'
   const sheet = (await concerned.client.get(`${meeting}/print`)).text
   t.regex(sheet, /4\.1 ไม่แสดง/)
   t.false(sheet.includes(title))
@@ -28,7 +28,7 @@ test('whoever left the room for an item is told that it is withheld, not that th
     const hers = await chair.client.get(path)
     t.true(his.text.includes(text), path)
     t.false(his.text.includes(title), path)
-    t.false(hers.text.includes('ไม่แสดงเรื่องที่'), path)
+    t.false(hers.text.includes('ไม่แสดงให้ท่าน'), path)
   }
   const parts = (await concerned.client.getJson(`${meeting}/minutes`)).json().document.parts
   t.deepEqual(

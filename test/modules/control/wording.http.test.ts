@@ -31,7 +31,7 @@ test('the three requests of internal control are decided in the secretary’s wo
   const earlier = await planApprovals.plan.draw(deps.db, plan.split('/').at(-1) ?? '', {})
   t.regex(
     JSON.stringify(earlier?.document),
-    /เป็นระดับสูง \(เป็นเกณฑ์ที่ระบบกำหนด มิใช่ข้อกำหนดตามกฎหมาย\)/,
+    /เป็นสูง \(เกณฑ์ของโปรแกรม มิใช่ข้อกฎหมาย\)/,
     'an earlier request keeps its text',
   )
   await rewordAndDecide(`${plan}/proposal`, 'approve')

@@ -62,7 +62,7 @@ test('a month before the first matter is not known, and cannot be reported as em
   const {officer} = await office(t)
   const november = (end = '') => `/damrongtham/reports${end}?month=2026-11`
   for (const end of ['', '/memo']) {
-    t.regex(await sheetOf(officer, november(end)), /1 ธ\.ค\. 2569 จึงไม่มีตัวเลข/)
+    t.regex(await sheetOf(officer, november(end)), /1 ธ\.ค\. 2569 จึงไม่ทราบจำนวน/)
     t.notRegex(await sheetOf(officer, november(end)), /รับใหม่ 0/)
   }
   t.is((await officer.postJson(november('/sending'), {})).status, 409)

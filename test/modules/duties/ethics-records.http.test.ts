@@ -20,14 +20,14 @@ async function office(t: ExecutionContext) {
 test('a year before the records has its standards, its officer and what was entered, and no counts', async (t) => {
   const {hr, at, live} = await office(t)
   const code = await live('ethics-code')
-  t.regex(code, new RegExp(`\\(7\\).*${responsible}\nกิจกรรมและการฝึกอบรม\n[^\n]*1 ม\\.ค\\. 2570 จึงไม่มีตัวเลข`, 's'))
+  t.regex(code, new RegExp(`\\(7\\).*${responsible}\nกิจกรรมและการฝึกอบรม\n[^\n]*1 ม\\.ค\\. 2570 จึงไม่ทราบจำนวน`, 's'))
   t.notRegex(code, /^ไม่มี$/m)
   t.regex(await live('ethics-report'), /กิจกรรมและการฝึกอบรม\nไม่ได้บันทึก/)
 
   await hr.postJson(`${at}/activity`, activity)
   t.regex(await live('ethics-code'), /อบรมจริยธรรม/)
   const report = await live('ethics-report')
-  t.regex(report, new RegExp(`จึงไม่มีตัวเลข.*${responsible}.*อบรมจริยธรรม.*ตักเตือน \\| ไม่ได้บันทึก`, 's'))
+  t.regex(report, new RegExp(`จึงไม่ทราบจำนวน.*${responsible}.*อบรมจริยธรรม.*ตักเตือน \\| ไม่ได้บันทึก`, 's'))
   t.notRegex(report, /0 เรื่อง|\| ไม่มี/)
 })
 
@@ -47,9 +47,9 @@ test('the yearly report says none only once the office has said that its records
 test('a breach that was entered is counted, with a note on the time before the records', async (t) => {
   const {deps, hr, agency, live} = await office(t)
   await hr.postJson(`/duties/ethics/breaches/of/${await officialIn(deps, agency)}`, {...breach, orderedOn: '9/6/2569'})
-  t.regex(await live('ethics-report'), /1 มิ\.ย\. 2569 ตัวเลขของช่วงก่อนวันดังกล่าวจึงไม่ครบ.*ตักเตือน \| 1/s)
+  t.regex(await live('ethics-report'), /1 มิ\.ย\. 2569 ตัวเลขจึงไม่ครบ.*ตักเตือน \| 1/s)
   await recordsBegin(deps, 'records.ethics', '2026-10-01')
-  t.regex(await live('ethics-report'), /จึงไม่มีตัวเลข.*ตักเตือน \| 1/s)
+  t.regex(await live('ethics-report'), /จึงไม่ทราบจำนวน.*ตักเตือน \| 1/s)
 })
 
 test('a quiet year after the first entry is a recorded year', async (t) => {

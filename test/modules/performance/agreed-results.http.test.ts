@@ -197,5 +197,5 @@ test('the papers name who signed and when, and a score that a change has moved s
   t.regex(changed, /ฉบับแก้ไขครั้งที่ 1.*5 เมษายน พ\.ศ\. 2570/)
   t.notRegex(changed, /15 ตุลาคม|ด้วยปากกา/)
   t.regex(await html(hr, `${path}/print?edition=1`), /15 ตุลาคม/)
-  t.regex((await pageOf(hr, dashboard)).shown.source, /คะแนนตามรายงานคือ 2\.20/)
+  t.regex((await pageOf(hr, dashboard)).shown.source, /รายงานที่ส่งได้ 2\.20/)
 })

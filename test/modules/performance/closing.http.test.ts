@@ -97,7 +97,7 @@ test('the signed closing sheet fixes the score and the notice until an amendment
   t.deepEqual((await pageOf(hr, closing)).callouts, [])
   await assess('85')
   t.deepEqual(await scores(), ['4.20'])
-  t.regex((await pageOf(head, path)).standing.text, /คะแนนตามข้อมูลปัจจุบันคือ 4\.60/)
+  t.regex((await pageOf(head, path)).standing.text, /ข้อมูลปัจจุบันได้ 4\.60/)
   t.regex(JSON.stringify((await pageOf(hr, closing)).callouts), /4\.60/)
   t.deepEqual(await htmlProblems(await html(hr, closing)), [])
   t.is((await propose()).status, 422, 'an amendment needs a reason')
@@ -181,7 +181,7 @@ test('the workbook of the dashboard gives the signed score and says that the rec
     await download(hr, '/agreements/dashboard/export.xlsx?year=2570'),
     'xl/worksheets/sheet1.xml',
   )
-  t.regex(sheet, /<v>4\.2<\/v>.{0,200}คะแนนตามข้อมูลปัจจุบันคือ 4\.60/)
+  t.regex(sheet, /<v>4\.2<\/v>.{0,200}ข้อมูลปัจจุบันได้ 4\.60/)
 })
 
 test('Today asks HR to close the year, and later to amend a sheet whose scores have changed', async (t) => {

@@ -46,8 +46,7 @@ async function verifiedFirst(t: ExecutionContext, number: number, rollUp = '') {
 test('a bare percentage switches off neither the signed sum nor the warning', async (t) => {
   const {hr, top, report, indicator, send, reopen, agencySends, assertWarned} = await verifiedFirst(t, 1, 'sum')
   const issued = await inWord(hr, report)
-  for (const page of [top, report, indicator, `${report}/print`])
-    t.regex(await html(hr, page), /กรอกเอง ไม่ได้คำนวณตามวิธีรวมผล/, page)
+  for (const page of [top, report, indicator, `${report}/print`]) t.regex(await html(hr, page), /กรอกเอง ไม่ได้รวม/, page)
   await agencySends(0, {value1: '40'})
   await assertWarned(true)
   await agencySends(1, {numerator1: '300', denominator1: '600'})

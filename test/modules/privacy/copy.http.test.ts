@@ -70,7 +70,7 @@ test('the copies of the example’s officials are in Thai words, and hold no app
   t.is((await rowsOf(last)).filter(({text}) => /^\(\d+\) [ก-๙]/.test(text ?? '')).length, leftOut.length)
 
   const appraised = 'ตัวชี้วัดและสมรรถนะที่ประเมิน'
-  const ordered = 'คำสั่งที่เกี่ยวข้อง'
+  const ordered = 'คำสั่งที่เกี่ยวกับตน'
   const has = async (heading: string) =>
     (await rowsOf(headings.get(heading) ?? '')).some((block) => block.heading === heading)
   t.deepEqual([await has(appraised), await has(ordered)], [true, true])

@@ -115,7 +115,7 @@ quick(test)('the copy is the same whether or not there is a docket about him', a
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
   await take('grounds-decided', {grounds: 'serious', corruption: 'yes', words: 'มีมูล'}, undefined, accusedIds[0])
   await deps.db.updateTable('official').set({disciplinaryCaseOpenedOn: '2026-10-02'}).execute()
-  t.regex(before, /ไม่ว่าระบบจะมีข้อมูลนั้นหรือไม่/)
+  t.regex(before, /ไม่ว่าจะมีอยู่หรือไม่/)
   t.is(await copy(), before)
 })
 
@@ -137,7 +137,7 @@ test('for an official who wrote a letter the head of HR takes the copy, as far a
   await grant(path)
   t.is((await guardian.get(`${path}/copy`)).status, 403)
   const handed = sheetOf(await head.get(`${path}/copy`))
-  t.regex(handed, /จัดทำโดยผู้อื่นแทนเจ้าของข้อมูล.*วันเกิด/s)
+  t.regex(handed, /ผู้อื่นจัดทำแทน.*วันเกิด/s)
   t.notRegex(handed, /ชื่อผู้ใช้|อุปกรณ์ที่เข้าสู่ระบบ/)
   t.regex(sheetOf(await he.get(`${path}/copy`)), /อุปกรณ์ที่เข้าสู่ระบบ/)
   const looks = deps.db.selectFrom('event').select('subjectId').where('type', '=', 'personnel.official.viewed')

@@ -138,7 +138,7 @@ test('the chief auditor records the first approval of a plan alone, but no chang
 test('a name outside the register is marked and told; a signature of today is listed for auditors and signer', async (t) => {
   const {hr, auditor, governor, account, plan, approve} = await withPlan(t)
   t.is((await approve({signer: 'นายอดีต ผู้ว่าเก่า'})).location, plan)
-  t.like(await marksOf(auditor.client, plan), [{signerNote: 'ยืนยันผู้ลงนามจากข้อมูลในทะเบียนไม่ได้'}])
+  t.like(await marksOf(auditor.client, plan), [{signerNote: 'ยืนยันผู้ลงนามกับทะเบียนไม่ได้'}])
   t.regex((await alertTexts(hr.client)).join(), /นายอดีต ผู้ว่าเก่า/)
 
   const [mark] = await marksOf(auditor.client, plan)

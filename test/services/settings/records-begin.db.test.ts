@@ -29,12 +29,12 @@ test.serial(
     const pages = {complaints: 'complaint-statistics', gifts: 'gift-report', privacy: 'privacy-report'}
     for (const [records, page] of Object.entries(pages)) {
       const lines = async (year: number) => (await linesOf({deps, province}, page, year)) ?? []
-      t.deepEqual(await lines(2569), ['สำนักงานยังไม่ได้เริ่มบันทึกข้อมูลส่วนนี้ในระบบ จึงไม่มีตัวเลขของช่วงเวลานี้'])
+      t.deepEqual(await lines(2569), ['สำนักงานยังไม่ได้เริ่มบันทึกข้อมูลส่วนนี้ในระบบ จึงไม่ทราบจำนวนของช่วงเวลานี้'])
       const setting = `/settings/records.${records}`
       t.is((await admin.post(setting, {value: 'ปีก่อน', reason: 'เริ่มใช้'})).status, 422)
       t.is((await admin.post(setting, {value: '1/10/2567', reason: 'บันทึกย้อนหลังครบแล้ว'})).status, 303)
       t.is((await admin.getJson(setting)).json().form.fields.value.value, '1/10/2567')
-      t.regex((await lines(2567)).join(), /^[^,]*เริ่มบันทึก.*1 ต\.ค\. 2567 จึงไม่มีตัวเลข[^,]*$/)
+      t.regex((await lines(2567)).join(), /^[^,]*เริ่มบันทึก.*1 ต\.ค\. 2567 จึงไม่ทราบจำนวน[^,]*$/)
       t.regex((await lines(2568)).join(), /ไม่มี|\| 0/)
       t.notRegex((await lines(2568)).join(), /เริ่มบันทึก|ไม่ได้บันทึก/)
     }
@@ -48,7 +48,7 @@ test.serial('what was published of a time before the records no longer says that
   const hrefs: string[] = (await nobody.getJson('/open/2569')).json().items.map(({href}: {href: string}) => href)
   for (const href of hrefs)
     for (const part of (await nobody.getJson(href)).json().parts) published[part.title] = JSON.stringify(part.blocks)
-  t.regex(published.รายงานผลการบริหารทรัพยากรบุคคล ?? '', /จึงไม่มีตัวเลข/)
+  t.regex(published.รายงานผลการบริหารทรัพยากรบุคคล ?? '', /จึงไม่ทราบจำนวน/)
   t.notRegex(published.รายงานผลการบริหารทรัพยากรบุคคล ?? '', /"0"/)
   for (const title of ['สถิติเรื่องร้องเรียนการทุจริตและประพฤติมิชอบ', 'รายงานการรับของขวัญและของกำนัล']) {
     t.regex(published[title] ?? '', /เริ่มบันทึก/)
@@ -62,14 +62,14 @@ test.serial('what was published of a time before the records no longer says that
       if (part.title.includes('จริยธรรม') && part.blocks.length > 0) ethics.push(JSON.stringify(part.blocks))
   t.true(ethics.length > 0)
   for (const blocks of ethics) {
-    t.regex(blocks, /จึงไม่มีตัวเลข.*กลุ่มงานบริหารทรัพยากรบุคคล/)
+    t.regex(blocks, /จึงไม่ทราบจำนวน.*กลุ่มงานบริหารทรัพยากรบุคคล/)
     t.notRegex(blocks, /"ไม่มี"/)
   }
 
   await recordsBegin(deps, 'records.complaints', '2025-07-01')
   const hr = await signedIn(deps, nobody, 'hr-head')
   const {tables, unrecorded} = (await hr.getJson('/integrity/statistics?year=2568&report=ita&edition=own')).json()
-  t.regex(unrecorded.text, /1 ก\.ค\. 2568 ตัวเลขของช่วงก่อนวันดังกล่าวจึงไม่ครบ/)
+  t.regex(unrecorded.text, /1 ก\.ค\. 2568 ตัวเลขจึงไม่ครบ/)
   const totals = tables[0].rows.map((row: {text: string}[]) => row[1]?.text)
   t.deepEqual([totals[0], totals[8], totals[11]], ['ไม่ได้บันทึก', 'ไม่ได้บันทึก', 'ไม่มี'])
 })

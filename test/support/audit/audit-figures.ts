@@ -96,10 +96,10 @@ export async function auditFigures(chief: Client, governor: Client, today: Day):
     },
     tortOwed: {
       list: sum((await itemsAt<{outstanding: number}>(chief, '/audit/torts')).map((it) => it.outstanding / 100)),
-      followUp: after(followUp, 'ยอดค้างชดใช้รวม'),
-      ...inBoth('ยอดค้างชดใช้รวม'),
+      followUp: after(followUp, 'รวมคงค้างทางละเมิด'),
+      ...inBoth('รวมคงค้างทางละเมิด'),
     },
-    tortBeyondFindings: {followUp: after(followUp, 'ไม่รวมอยู่ในยอดเงินค้างส่งคืน'), ...inBoth('ไม่รวมอยู่ในยอดเงินค้างส่งคืน')},
+    tortBeyondFindings: {followUp: after(followUp, 'นอกเงินค้างส่งคืน'), ...inBoth('นอกเงินค้างส่งคืน')},
     audits: {
       overview: numberIn(audits?.figure),
       list: engagements.items.length + engagements.unopened.length,

@@ -66,17 +66,14 @@ test('rows are ranked by open tests, then by amount, and one becomes a finding w
   await explain((await page(ranking)).items[1].explain)
   t.is(await ranked(), '3:2 5:1 2:1 6:1 4:1')
   t.regex(await textOf(auditor, `${ranking}?after=x`), /รายการที่ยังไม่มีผล.*ไม่นับ 2 รายการที่อธิบายแล้ว/)
-  t.like(await sheetOf(ranking), {length: 5, 0: {เลขที่เอกสาร: 'PV-3', จำนวนการทดสอบที่พบ: 2, 'จำนวนเงินเป็นตัวเลขกลม ๆ': 1}})
+  t.like(await sheetOf(ranking), {length: 5, 0: {เลขที่เอกสาร: 'PV-3', จำนวนการทดสอบที่พบ: 2, จำนวนเงินเป็นเลขกลม: 1}})
   const statuses = await Array.fromAsync(
     ['3', '3', '1', '99', 'x'],
     async (line) => (await auditor.client.post(`${ranking}/findings`, {line})).status,
   )
   t.deepEqual(statuses, [303, 409, 409, 409, 422])
   const finding = await deps.db.selectFrom('finding').selectAll().executeTakeFirstOrThrow()
-  t.regex(
-    finding.conditionFound ?? '',
-    /PV-3.*2 การทดสอบ.*\n.*\nPV-3\t.*\n- รายการในวันเสาร์.*\n- จำนวนเงินเป็นตัวเลขกลม ๆ.*$/,
-  )
+  t.regex(finding.conditionFound ?? '', /PV-3.*2 การทดสอบ.*\n.*\nPV-3\t.*\n- รายการในวันเสาร์.*\n- จำนวนเงินเป็นเลขกลม.*$/)
   const [first] = (await page(ranking)).items
   t.true(first.finding.href.endsWith(finding.id))
   t.like(await page(first.tests[0].href), {

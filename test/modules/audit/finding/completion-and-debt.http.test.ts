@@ -100,7 +100,7 @@ test('the balances of a finding and its tort case are reconciled, but not for th
     await take(kind, {outcome: 'liable', amount: '50,000', persons: 'ก', onDay: '20/1/2570'})
   for (const path of [finding, `${finding}/tort`])
     t.regex(await pageText(chief.client, path), /คงค้าง 0 บาท \D+100,000\D+10,000\D+50,000 บาท จะคงเหลือ 40,000/)
-  t.regex(await period('1/1/2570', '19/1/2570'), /ยอดค้างชดใช้รวม 100,000\D+90,000\D+10,000/)
+  t.regex(await period('1/1/2570', '19/1/2570'), /รวมคงค้างทางละเมิด 100,000\D+90,000\D+10,000/)
   t.notRegex(await agencyText(), /ละเมิด/)
   t.notRegex(await pageText(chief.client, `${address}/follow-up/print`), /ละเมิด/)
 })

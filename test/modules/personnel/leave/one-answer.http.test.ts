@@ -99,7 +99,7 @@ test('a form of vacation says nothing of illness, and a total without forms is s
   await paper('vacation', '2/11/2569', '3/11/2569')
   t.like((await model(hr, leaveYearPath)).items[0].figures, {vacation: 2, sick: null})
   t.like((await model(hr, leaveTotalsPath(winter))).items[0].figures, {leaveDays: null})
-  t.regex((await year()).tiles[1].note, /ยังไม่ได้บันทึกจำนวนวันลา/)
+  t.regex((await year()).tiles[1].note, /ยังไม่บันทึก/)
   await total(winter, {leaveDays: '58'})
   t.like((await model(hr, leaveYearPath)).items[0].figures, {withoutForms: 58})
   t.regex(await typing('sick&from=2027-06-07'), /อีก 58 วัน/)

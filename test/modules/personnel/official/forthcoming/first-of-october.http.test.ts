@@ -157,11 +157,11 @@ test('page and paper of a handover follow the role of the successor', async (t) 
   async function says(words: RegExp) {
     for (const each of [path, `${path}/print`]) t.regex((await o.hr.getJson(each)).text, words)
   }
-  await says(/รอบุคคลที่สองยืนยันบทบาท/)
+  await says(/รอผู้ยืนยันบทบาท/)
   await o.decide('refusal')
   await says(/บทบาทของผู้รับมอบไม่ได้รับการยืนยัน/)
   await o.grant('auditor')
-  await says(/ยืนยันแล้ว รอถึงวันที่มีผล/)
+  await says(/ยืนยันแล้ว มีผลเมื่อถึงวัน/)
   await o.decide('revocation', o.admin)
   await says(/ถูกยกเลิกในภายหลัง/)
 })
