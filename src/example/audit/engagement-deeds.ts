@@ -6,7 +6,8 @@ import type {EngagementState, EngagementTable} from '#modules/audit/fieldwork/en
 import {actorNamed} from '#services/accounts'
 import {addDays, type Day, fiscalYearStart} from '#thai'
 import {actingOn, todayAtLatest} from '../acting.ts'
-import {kits} from './engagement-kits.ts'
+import type {Kit} from './engagement-kit.ts'
+import {chooseKit} from './engagement-kits.ts'
 import type {Story} from './engagement-story.ts'
 import {workText} from './texts/engagements.ts'
 
@@ -19,7 +20,7 @@ export type Desk = {head: string; contact: string}
 /** What the actions of one engagement share: the ids created so far. */
 export type Telling = {
   story: Story
-  kit: (typeof kits)[keyof typeof kits]
+  kit: Kit
   /** The number of the engagement's notice. */
   letter: string
   officials: {chief: string; auditor: string; second: string}
@@ -61,7 +62,7 @@ export function telling(
   return {
     ...known,
     story,
-    kit: kits[story.kit],
+    kit: chooseKit(story.kit, story.passed),
     ids: {engagement: '', agency: '', procedures: [], risks: [], papers: [], findings: [], report: ''},
     at,
     later: (days) => addDays(first, days),

@@ -7,6 +7,8 @@ export type DemoProcedure = {
   source: string
   result: string
   conclusion: string
+  /** The result and conclusion in a story that names this procedure as `passed`. */
+  whenPassed?: {result: string; conclusion: string}
   /** A random sample: how many out of how many. */
   drawn?: readonly [size: number, count: number]
 }

@@ -80,8 +80,9 @@ export function matrixTested({story, ids, kit, put, reaches}: Telling): void {
   const done = reaches('draft-report')
   put(done ? 21 : 9, 'auditor', async (tx) => {
     const rows = await matrixOf(tx.db, ids.engagement)
-    for (const [at, [, result]] of matrices[story.kit].slice(0, done ? undefined : 1).entries()) {
+    for (const [at, [, usual]] of matrices[story.kit].slice(0, done ? undefined : 1).entries()) {
       const {id = '', version = 0} = rows.find((row) => row.id === ids.risks[at]) ?? {}
+      const result = at === story.passed ? 'effective' : usual
       const resultNote = matrixText.omitReferenceToFinding(kit.procedures[at]?.result ?? matrixText.untested)
       if (result !== 'none') await recordResult(tx, ids.engagement, id, {result, resultNote, version})
     }

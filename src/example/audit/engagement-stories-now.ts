@@ -29,6 +29,7 @@ const plannedStories = (year: number): Story[] => [
     until: 'final-report',
     agency: agencies.works,
     kit: 'contract',
+    passed: 2,
     planned: 0,
     slots: [
       {who: 'auditor', from: 0, to: 29, days: 20},

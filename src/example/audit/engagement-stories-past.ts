@@ -20,6 +20,7 @@ export const pastStories = (year: number): Story[] => [
     until: 'closed',
     agency: agencies.works,
     kit: 'contract',
+    passed: 2,
     planned: 0,
     closesOn: 190,
     conclusion: storiesText.twoYearsAgo.embankment.conclusion,
@@ -145,6 +146,7 @@ export const pastStories = (year: number): Story[] => [
     until: 'follow-up',
     agency: agencies.works,
     kit: 'contract',
+    passed: 1,
     planned: 0,
     conclusion: storiesText.lastYear.embankment.conclusion,
     rating: 'ต้องปรับปรุงโดยเร็ว',
@@ -162,6 +164,7 @@ export const pastStories = (year: number): Story[] => [
       },
       {
         ...f.siteDiary,
+        paper: 2,
         title: storiesText.lastYear.embankment.formTitle,
         severity: 3,
         dueIn: 60,

@@ -67,6 +67,8 @@ export type Story = {
   until: EngagementState
   agency: string
   kit: KitName
+  /** The position of a procedure that finds nothing wrong in this story, although it does in others with this kit. */
+  passed?: number
   /** Why it is opened: an item of the year's plan, by what it audits, or an order. */
   planned?: number
   ordered?: {title: string; kind: AuditKind; reason: string; letter: string; days: number}

@@ -25,8 +25,12 @@ export const programmes = {
         population: '24 stages paid for',
         sample: 'Random sample of 8 stages',
         source: 'Delivery notes, acceptance certificates and payment requests',
-        result: 'Some stages were delivered late and no penalty was deducted; see the finding',
+        result: 'One stage was delivered late and no penalty was deducted; see the finding',
         conclusion: 'Control of delivery dates is not yet adequate',
+        whenPassed: {
+          result: 'All sampled stages were delivered on schedule',
+          conclusion: 'Control of delivery dates is adequate',
+        },
       },
       quantities: {
         subject: 'Quantities on site',
@@ -37,6 +41,10 @@ export const programmes = {
         source: 'Drawings and site measurements',
         result: 'The length matches the drawings. The thickness is below specification at two points; see the finding.',
         conclusion: 'Most of the work matches the drawings, but some points need correction',
+        whenPassed: {
+          result: 'The length and the thickness match the drawings at all 6 points',
+          conclusion: 'The work matches the drawings',
+        },
       },
     },
   },
