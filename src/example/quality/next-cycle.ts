@@ -8,7 +8,6 @@ import {registerAssessor} from '#modules/quality/assessor/assessor.actions.ts'
 import {selectAssessor} from '#modules/quality/assessor/selection.actions.ts'
 import {colleaguesOf} from '#modules/quality/colleagues.ts'
 import {stepsOfAssessment} from '#modules/quality/cycle/cycle.store.ts'
-import {stepsOf} from '#modules/quality/cycle/cycle.ts'
 import {changeStep} from '#modules/quality/cycle/cycle-step.actions.ts'
 import {drawForAssessment} from '#modules/quality/sample/engagement-sample.actions.ts'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
@@ -22,7 +21,12 @@ export async function prepareNext(deps: Deps, dueOn: Day): Promise<void> {
   const requestedOn = addMonths(dueOn, -13)
   const id = await actingOn(deps, requestedOn)('chief-auditor', async (tx) => {
     const unitId = (await auditUnits(tx.db))[0]?.unitId ?? ''
-    return prepareExternalAssessment(tx, unitId, {kind: 'peer', form: 'full', year: fiscalYearOf(dueOn), dueOn})
+    return prepareExternalAssessment(
+      tx,
+      unitId,
+      {kind: 'peer', form: 'full', year: fiscalYearOf(dueOn), dueOn},
+      exampleLang,
+    )
   })
   const steps = await stepsOfAssessment(deps.db, id)
   const come = steps.filter((step) => step.dueOn < today)
@@ -31,9 +35,7 @@ export async function prepareNext(deps: Deps, dueOn: Day): Promise<void> {
     const doneOn = isDone ? addDays(step.dueOn, -4) : null
     await actingOn(deps, doneOn ?? requestedOn)('chief-auditor', async (tx) => {
       const people = await colleaguesOf(tx.db, step.unitId)
-      const {unitId, dueOn: by, version} = step
-      // Mukda proposes the steps in Thai. The English example enters their English wording instead.
-      const {name, documents} = stepsOf({id, unitId, kind: 'peer'}, dueOn, exampleLang)[at] ?? step
+      const {name, documents, dueOn: by, version} = step
       const reference = isDone && at === 0 ? 'มห 0017.6/214' : null
       const ownerId = people[at % people.length]?.id ?? null
       await changeStep(tx, id, step.id, {name, documents, dueOn: by, ownerId, doneOn, reference, note: null, version})

@@ -3,7 +3,7 @@ import {conflict, invalid, invalidField} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {withdrawReturned} from '#services/approvals'
 import {noteLateEntry, type PaperAct} from '#services/from-paper'
-import {fiscalYearOf} from '#thai'
+import {fiscalYearOf, type Lang} from '#thai'
 import {forgetAssessors} from '../assessor/selection.actions.ts'
 import {deleteStepsOf, steps} from '../cycle/cycle.store.ts'
 import {stepsOf} from '../cycle/cycle.ts'
@@ -94,6 +94,7 @@ export async function prepareExternalAssessment(
   tx: Tx,
   unitId: string,
   {kind, form, year, dueOn}: NewExternalAssessment,
+  stepsLang: Lang = 'th',
 ): Promise<string> {
   tx.require('edit', 'QualityAssessment', {unitId})
   const over = year < fiscalYearOf(tx.today)
@@ -113,7 +114,7 @@ export async function prepareExternalAssessment(
   } as const
   const id = await addAssessment(tx, 'edit', row, 'prepared', {after: {kind: known?.name.th}})
   if (over) await addPractices(tx, {...row, id})
-  else await steps.insertAll(tx, stepsOf({...row, id}, dueOn))
+  else await steps.insertAll(tx, stepsOf({...row, id}, dueOn, stepsLang))
   return id
 }
 
