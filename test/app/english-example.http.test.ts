@@ -1,5 +1,6 @@
 // What a reader without Thai sees in `npm run demo:en`.
 import test, {type ExecutionContext} from 'ava'
+import type {Payload} from '#core'
 import {formatDay} from '#thai'
 import {tourStepPath, toursOf} from '#web'
 import {serve} from '../support/app.ts'
@@ -63,4 +64,31 @@ slow(test)('the history of the report that awaits the governor shows the date on
   const {text} = await (await as('governor')).get(`/decisions/${id}`)
   const history = text.slice(text.lastIndexOf('>History<'))
   t.true(history.includes(formatDay(proposedOn, 'en', 'short')), history)
+})
+
+slow(test)('the trail’s list and the page of an event show the date of the story', async (t) => {
+  const {deps, as} = await englishDemo(t)
+  const {id, subjectId, at, body} = await deps.db
+    .selectFrom('event')
+    .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+    .select(['event.id', 'subjectId', 'at', 'body'])
+    .where('subject', '=', 'Engagement')
+    .orderBy('event.id')
+    .executeTakeFirstOrThrow()
+  const {storyAt = ''} = JSON.parse(body) as Payload
+  t.not(storyAt, at)
+  const client = await as('chief-auditor')
+  for (const path of [`/trail?subject=Engagement&id=${subjectId}`, `/trail/${id}`]) {
+    const {status, text} = await client.get(path)
+    t.is(status, 200, path)
+    t.true(text.includes(storyAt), path)
+  }
+})
+
+slow(test)('the history of the external assessment shows no translation of its steps as an edit', async (t) => {
+  const client = await (await englishDemo(t)).as('chief-auditor')
+  const {location} = await client.get(tourStepPath('chief-auditor', 8))
+  const {text} = await client.get(location ?? '')
+  t.regex(text, /Agree terms/)
+  t.notRegex(text, /\p{Script=Thai} → [A-Z]/u)
 })

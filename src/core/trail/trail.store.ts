@@ -82,8 +82,9 @@ export async function historyOf(db: Reader, subject: string, subjectId: string, 
 
 export type Payload = Pick<NewEvent, 'before' | 'after' | 'reason'> & {
   /**
-   * Only in the example province: when the event happens in its story. A record's history shows this instant. The event's
-   * own instant cannot serve, because a story may lie after the real date and the trail accepts no future instant.
+   * Only in the example province: when the event happens in its story. Histories and the trail's pages show this
+   * instant. The event's own instant cannot serve, because a story may lie after the real date and the trail accepts no
+   * future instant.
    */
   storyAt?: string | undefined
 }

@@ -6,6 +6,7 @@ import {
   type Database,
   type EventTable,
   hasId,
+  type Payload,
   type Reader,
   type RecordKind,
   visible,
@@ -187,6 +188,14 @@ export async function eventReached(db: Reader, ability: Ability, id: string, rea
   if (!row) return null
   const {body, isSealed, ...event} = row
   return {event, payload: payloadOf(body, isSealed)}
+}
+
+/** Returns `Payload.storyAt` by event id. Only the events of the example province have one. */
+export async function readStoryInstants(db: Reader, events: EventTable[]): Promise<Map<string, string | undefined>> {
+  if (events.length === 0) return new Map()
+  const ids = events.map(({id}) => id)
+  const rows = await db.selectFrom('eventPayload').select(['eventId', 'body']).where('eventId', 'in', ids).execute()
+  return new Map(rows.map(({eventId, body}) => [eventId, (JSON.parse(body) as Payload).storyAt]))
 }
 
 export const subjectOfEvent = (db: Reader, id: string) =>

@@ -25,10 +25,10 @@ function recordOf({subject, subjectId}: EventTable, kinds: Kinds, names: RecordN
   }
 }
 
-const eventRow = (event: EventTable, kinds: Kinds, names: RecordNames, t: Translate) => ({
+const eventRow = (event: EventTable, kinds: Kinds, names: RecordNames, t: Translate, storyAt?: string) => ({
   id: event.id,
   href: `/trail/${event.id}`,
-  at: event.at,
+  at: storyAt ?? event.at,
   what: eventText(event.type, t),
   tone: toneOf(event.type),
   who: actorText(event.actor, event.accountId, t),
@@ -39,6 +39,8 @@ const eventRow = (event: EventTable, kinds: Kinds, names: RecordNames, t: Transl
 
 export type TrailList = {
   events: EventTable[]
+  /** `Payload.storyAt` by event id. Null outside the demo. */
+  storyInstants: Map<string, string | undefined> | null
   /** The id below which the next page begins. */
   onFrom: string | null
   before: string | null
@@ -54,9 +56,9 @@ export type TrailList = {
 }
 
 export function trailPage(list: TrailList) {
-  const {events, onFrom, before, filter, kinds, names, lang} = list
+  const {events, storyInstants, onFrom, before, filter, kinds, names, lang} = list
   const t = translator(lang)
-  const items = events.map((event) => eventRow(event, kinds, names, t))
+  const items = events.map((event) => eventRow(event, kinds, names, t, storyInstants?.get(event.id)))
   const fields = filterFields(filter)
   const next = onFrom === null ? null : trailPath([...fields, ['before', onFrom]])
   const chips = chipsOf(list, t)
@@ -157,7 +159,7 @@ type OneEvent = {
 
 export function eventPage({event, payload, reason, changes, kinds, names, showsAddress, lang}: OneEvent) {
   const t = translator(lang)
-  const row = eventRow(event, kinds, names, t)
+  const row = eventRow(event, kinds, names, t, payload?.storyAt)
   const {record} = row
   return {
     ...pageHead(row.what, {label: t('trail.title'), href: '/trail'}),

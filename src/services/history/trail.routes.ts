@@ -8,7 +8,14 @@ import {eventFilter, readBefore, readFilter, type TrailFilter} from './filter.ts
 import {type Reached, reachOf, readableOf} from './reach.store.ts'
 import type {RecordNames} from './text.ts'
 import {eventPage, trailFilters, trailPage} from './trail.page.ts'
-import {amongNewest, eventReached, eventsReached, readableAmong, subjectOfEvent} from './trail-list.store.ts'
+import {
+  amongNewest,
+  eventReached,
+  eventsReached,
+  readableAmong,
+  readStoryInstants,
+  subjectOfEvent,
+} from './trail-list.store.ts'
 
 const pageSize = 50
 
@@ -40,12 +47,26 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
     (await eventsReached(deps.db, caller.ability, await reachFor(deps, ctx, filter), ...page))
   const events = found.slice(0, pageSize)
   const names = await namesOf(deps, kinds, events, ctx)
+  const storyInstants = deps.config.demo ? await readStoryInstants(deps.db, events) : null
   const subjects = wantsJson(ctx) || problems.length > 0 ? readableSubjects(ctx, deps) : null
   const {accountId} = caller.actor
   const onFrom = found.length > pageSize ? (events.at(-1)?.id ?? null) : null
   return {
     model: {
-      ...trailPage({events, onFrom, before, filter, problems, mistyped, kinds, subjects, names, accountId, lang}),
+      ...trailPage({
+        events,
+        storyInstants,
+        onFrom,
+        before,
+        filter,
+        problems,
+        mistyped,
+        kinds,
+        subjects,
+        names,
+        accountId,
+        lang,
+      }),
       seals: canSome(caller.ability, 'read', 'Seal') ? '/seals' : null,
     },
     status: problems.length > 0 ? 422 : 200,
