@@ -35,7 +35,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
     follows: async (db, at, t) => (at.kind.kind === 'revoked' ? consequences(deps)(db, at, t) : []),
     page: ({kind, ...at}, t) => ({
       title: stepName(at, kind.kind, at.who?.id ?? null, t),
-      lead: t(at.fromPaper ? 'docket.fromPaper.lead' : `${kind.area}.${kind.kind}.lead`),
+      lead: `${at.docket.title} · ${t(at.fromPaper ? 'docket.fromPaper.lead' : `${kind.area}.${kind.kind}.lead`)}`,
       verb: t(at.isProposed ? 'docket.propose' : 'docket.record'),
       action: at.fromPaper ? withParam(at.path, 'paper=1') : at.path,
     }),
