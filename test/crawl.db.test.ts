@@ -163,7 +163,10 @@ const afterCrawl = (title: string, check: (t: ExecutionContext, result: Awaited<
 
 /** Beyond their roles, people open pages by a seat or an assignment, or because there is now something to print. */
 const byRecords: [RegExp, Who[]][] = [
-  [/^\/(committees|meetings|resolutions(\/tasks)?)$/, ['governor', 'deputy-governor', 'member', 'unit-head']],
+  [
+    /^\/(committees|meetings|resolutions(\/tasks)?(\/export\.xlsx)?)$/,
+    ['governor', 'deputy-governor', 'member', 'unit-head'],
+  ],
   [/^\/personnel\/salary-rounds$/, ['deputy-governor', 'member', 'unit-head']],
   [/^\/appraisal\/(calibration|scores)/, ['deputy-governor', 'secretary', 'unit-head']],
   [/^\/agreements\/(dashboard|coverage)\//, ['governor', 'deputy-governor', 'hr-head', 'hr-officer']],

@@ -83,7 +83,7 @@ test.serial('an upgrade that starts again keeps its first copy, which the releas
   const {code, out, err} = await run(['clock', 'confirm', systemClock().today(), '--json'])
   t.is(code, 0, err)
   t.truthy(JSON.parse(out))
-  t.regex(err, /Upgrading 1\/\d+ 0150.*is done/s)
+  t.regex(err, /Upgrading 1\/\d+ 0150.*Upgrade complete/s)
   t.deepEqual(copies(), [copy])
 
   // no earlier release ran on MySQL

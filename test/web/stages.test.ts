@@ -31,7 +31,7 @@ test('a docket shows no stage as done that it skipped', (t) => {
       ['Intake and screening', true],
       ['Consideration', false],
       ['Decision', false],
-      ['End', false],
+      ['Closure', false],
     ],
   )
 })

@@ -41,7 +41,7 @@ test('an agency sends files once: what it sent before is said and not kept again
   t.is((await contact.client.upload(`${href}/delivery`, {note: ''}, file('ก.txt', 'หนึ่ง'))).status, 303)
   const again = await contact.client.upload(`${href}/delivery`, {note: ''}, file('ข.txt', 'หนึ่ง'))
   t.is(again.status, 422)
-  t.regex(problemsOf(again.text), /เคยส่งไว้แล้ว/)
+  t.regex(problemsOf(again.text), /ได้รับไฟล์ ข\.txt ไว้แล้ว/)
   t.is((await contact.client.upload(`${href}/delivery`, {note: 'แก้ไข'}, file('ข.txt', 'หนึ่ง'))).status, 303)
   const files = await deps.db.selectFrom('file').select(['id', 'name']).where('subjectId', '=', id).execute()
   t.is(files.length, 1)

@@ -109,7 +109,7 @@ test("a list asks to be replaced until it is confirmed, and again as last year's
   const {hr, head, duty, codes, add, year, list} = await office(t)
   const doubt = async (path = duty.address, who = hr) => (await pageOf(who, path)).doubt
   await add({code: 'O2'})
-  t.regex((await doubt()).title, /ยังไม่แน่นอน.*ของปี 2569/)
+  t.regex((await doubt()).title, /ยังไม่แน่นอน.*ฉบับปี 2569/)
   t.deepEqual([(await doubt()).items.length, (await doubt(duty.address, head)).items.length], [2, 0])
   await send(hr, `${duty.address}/source`, {source: 'คู่มือ 2570'})
   t.is(await doubt(), null)

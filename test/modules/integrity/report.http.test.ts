@@ -82,7 +82,7 @@ test('it goes past those who are ticked, and the writer is told when it must go 
     [null, 404, 200],
   )
   t.regex((await report({against: 'ผู้ว่าฯ'})).elsewhere.text, /ปลัดกระทรวงมหาดไทย/)
-  t.regex((await report({named: ['hr-head', 'head-of-office', 'governor']})).elsewhere.title, /ไม่มีผู้ใด/)
+  t.regex((await report({named: ['hr-head', 'head-of-office', 'governor']})).elsewhere.title, /จังหวัดจึงรับไว้ดำเนินการไม่ได้/)
   const later = await report()
   await later.visitor.post(wording, {reference: later.reference, words: 'เขารู้เห็นด้วย', named: 'hr-head'})
   t.is((await head.get(later.address)).status, 404)

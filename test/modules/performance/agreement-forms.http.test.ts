@@ -39,7 +39,7 @@ once('the tables of indicators that offices keep give their right results', asyn
   t.like(await inputs(path, steps('0.6%', '0.4%')), [{weight: 60}, {weight: 40}], 'targets 1 to 5 are no headings')
   const fractions = await preview(path, steps('0.6', '0.4'))
   t.is(fractions.apply, null)
-  t.regex(fractions.items[0].problems[0], /รวมกันได้ 1 ไม่ใช่ 100/)
+  t.regex(fractions.items[0].problems[0], /รวมกันได้ 1 แทนที่จะเป็น 100/)
 })
 
 once('the filled templates give the same in every layout and mixture', async (t) => {

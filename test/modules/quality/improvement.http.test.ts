@@ -38,7 +38,7 @@ test('what is to be improved gets an owner and a day, is followed up, and is clo
   const {chief, auditor, first, action} = await improving(t)
   const owner = auditor.caller.actor.officialId ?? ''
   const day = async () =>
-    (await read(chief, first)).facts.find(({label}: {label: string}) => label === 'จัดทำแผนปรับปรุง').value
+    (await read(chief, first)).facts.find(({label}: {label: string}) => label === 'วันที่จัดทำแผนปรับปรุง').value
   t.is(await day(), null)
   t.is((await auditor.client.get(`${action}/plan`)).status, 403)
   await plan(t, chief, action, owner)

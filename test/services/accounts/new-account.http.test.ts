@@ -30,7 +30,7 @@ test('one form makes an account for an official, with an alert, and a role that 
   t.deepEqual(await stored(), {name: 'นายมานะ ใจดี', officialId, role: 'auditor', scopeId: unitId, awaitsSecond: 1})
   t.regex(text, /ผู้ตรวจสอบภายใน · จังหวัดมุกดาหาร.*รอการยืนยัน/s)
   t.deepEqual(await htmlProblems(text), [])
-  t.regex((await alertTexts(hr)).join('\n'), /^ผูก.*$/)
+  t.regex((await alertTexts(hr)).join('\n'), /^มีการผูกบัญชี.*$/)
 })
 
 test('somebody without a file gets an account, and a role that does not wait leaves an alert', async (t) => {

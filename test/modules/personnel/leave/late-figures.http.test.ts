@@ -71,8 +71,8 @@ test('the preview names its half-year, what becomes of people left out, and doub
   const html = async (days: number) =>
     (await previewOf(clerk, importOf(), ['ชื่อ-สกุล,ลาป่วยและลากิจ', `สมชาย ใจดี,${days}`])).html
   t.regex(await html(1), /1 ต.ค. 2569 – 31 มี.ค. 2570.*จะมียอดเป็น 0/)
-  t.notRegex(await html(1), /แต่ยอดตามใบลารวมได้|มากกว่าวันทำการ/)
-  t.regex(await html(0), /ส่งยอด 0 แต่ยอดตามใบลารวมได้ 1/)
+  t.notRegex(await html(1), /แต่ใบลารวมได้|มากกว่าวันทำการ/)
+  t.regex(await html(0), /ส่งยอด 0 แต่ใบลารวมได้ 1/)
   t.regex(await html(180), /180 วัน ซึ่งมากกว่าวันทำการ/)
 })
 

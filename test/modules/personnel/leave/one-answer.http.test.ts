@@ -55,7 +55,7 @@ test('forms beyond the total hold up the salary line until the total is correcte
   t.is(verdict, 'unanswered')
   for (const path of [href, leaveOfPath(id), total]) {
     const {text} = await hr.get(path)
-    t.regex(text, /วันลาที่นับ 1 ต.ค.[^<]*ส่งยอด 5 แต่ยอดตามใบลารวมได้ 21/)
+    t.regex(text, /วันลาที่นับ 1 ต.ค.[^<]*ส่งยอด 5 แต่ใบลารวมได้ 21/)
     t.deepEqual(await htmlProblems(text), [])
   }
   t.like((await model(hr, leaveTotalsPath(winter))).notice.items, [{href: total}])
