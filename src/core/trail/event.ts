@@ -41,7 +41,7 @@ export type Event = {
 }
 
 /** Looking at a record does not change it. */
-export const isLook = (type: string): boolean => /\.(viewed|revealed|exported|printed|downloaded)$/.test(type)
+export const isLook = (type: string): boolean => /\.(viewed|revealed|(\w+-)?exported|printed|downloaded)$/.test(type)
 
 /** What may happen while the clock is in doubt, beside looking. */
 const withoutDate = [
