@@ -104,7 +104,7 @@ once('nothing is drawn from a population with an error cell, or from too small a
     await answerAt(client, (await send(broken, ['total'])).location),
   ]) {
     t.is(status, 422)
-    t.regex(text, /แถว 14 อ่านไม่ได้/)
+    t.regex(text, /อ่านรายการในแถว 14 ไม่ได้/)
   }
   t.regex((await answerAt(client, (await send(register, ['total'], {size: '13'})).location)).text, /ซึ่งมี 12 รายการ/)
   t.is(await sample(), null)

@@ -73,7 +73,7 @@ test('a workbook is shown row by row before it takes effect: new, there already,
     ['หน่วยรับตรวจ'],
     ['เบิกจ่ายแล้ว (บาท)', 'แหล่งเงิน'],
   ])
-  t.regex(found[4]?.[1] ?? '', /มีหลายหน่วยงานชื่อ “ฝ่ายบริหารทั่วไป”/)
+  t.regex(found[4]?.[1] ?? '', /มีหน่วยงานชื่อ “ฝ่ายบริหารทั่วไป” หลายแห่ง/)
   t.is((await read(auditor, `${list}?year=2571`)).total, 1, 'nothing has happened yet')
 })
 
@@ -88,7 +88,7 @@ test('what is new comes in whole and once; the rest is left alone', async (t) =>
   t.is((await auditor.client.post(`${address}/application`)).status, 409)
   t.is((await auditor.client.post(`${address}/removal`)).status, 409)
   const after = await auditor.client.get(address)
-  t.regex(after.text, /นำเข้าแล้ว/)
+  t.regex(after.text, /นำเข้าข้อมูลปีงบประมาณ 2571 แล้ว/)
   t.notRegex(after.text, /application"/)
 })
 

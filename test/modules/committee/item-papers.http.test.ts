@@ -70,7 +70,7 @@ test('a paper that was withdrawn is named nowhere once its item is secret', asyn
   await withdrawn('สำนวนที่สอง.pdf')
   t.notRegex(await wholeHistory(secretary, item), /สำนวน/)
   t.notRegex(JSON.stringify(await deps.db.selectFrom('agendaChange').selectAll().execute()), /สำนวน/)
-  t.regex((await secretary.get(meeting)).text, /ถอนเอกสารลับฉบับหนึ่ง/)
+  t.regex((await secretary.get(meeting)).text, /ถอนเอกสารลับ 1 ฉบับ/)
 })
 
 test('who downloaded a paper is shown to himself and the secretary, and to no other member', async (t) => {

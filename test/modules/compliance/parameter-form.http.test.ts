@@ -27,7 +27,7 @@ test("a rule's number is changed for the first time by its form as it is rendere
 
   const far = {...(await rendered()), ...typed, 'number-days': '100'}
   const {text} = await head.post(path, far)
-  t.regex(text, /ท่านกรอก 100 ซึ่งต่างจากค่าตั้งต้น 15/)
+  t.regex(text, /ท่านกรอก 100 ซึ่งต่างจากค่าตั้งต้น \(15\)/)
   t.like(await rendered(), {'number-days': '10'})
   await head.post(path, {...far, confirmed: /name="confirmed" value="([^"]+)/.exec(text)?.[1] ?? ''})
   t.like(await rendered(), {'number-days': '100'})

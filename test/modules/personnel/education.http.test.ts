@@ -39,7 +39,7 @@ test('a new degree is the education in file and export, and follows when it is c
 test('neither the form nor a workbook copies a degree or contradicts it', async (t) => {
   const {deps, hr, official, caller, exported, file} = await graduate(t)
   t.is((await correct(hr, official.id, {phone: '042-111-111'})).status, 303)
-  t.regex((await correct(hr, official.id, {education: 'ปวส.'})).text, /ประวัติการศึกษามี ปริญญาโท รป.ม./)
+  t.regex((await correct(hr, official.id, {education: 'ปวส.'})).text, /ประวัติการศึกษามีวุฒิที่สูงกว่า คือ ปริญญาโท รป.ม./)
   t.like(await importOfficials(deps, caller, await exported()), {unchanged: 1, warnings: []})
   const stale = [
     'เลขประจำตัวประชาชน,คำนำหน้า,ชื่อ,นามสกุล,วันเกิด,วันบรรจุ,หน่วยงาน,วุฒิการศึกษา',

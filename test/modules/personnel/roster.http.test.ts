@@ -126,7 +126,7 @@ test('the governor cannot find a birthday by asking for ages day by day', async 
   const governor = await as('governor')
   for (const day of ['4/3/2569', '5/3/2569', '30/9/2569'])
     t.deepEqual(await listed(governor, `columns=age,birthDate&asOf=${day}`), [['นายกมล ใจดี', '37', 'ไม่มีสิทธิ์ดู']])
-  t.regex((await governor.get(statistics)).text, /ต้นปีงบประมาณ/)
+  t.regex((await governor.get(statistics)).text, /อายุ ณ วันที่ 1 ตุลาคม ซึ่งเป็นวันเริ่มปีงบประมาณ/)
 })
 
 test('a choice is kept under a name for its owner alone, replaced and deleted', async (t) => {
