@@ -20,7 +20,7 @@ const env = {PATH, DATA_DIR: folder, PORT: '0', MUKDA_LANG: 'en', NODE_OPTIONS: 
 const mukda = (...args: string[]) => execFileSync('npm', ['run', '-s', 'mukda', '--', ...args], {env, encoding: 'utf8'})
 
 match(mukda('seed'), /\d/)
-match(mukda('doctor'), /– backup[\s\S]*✓ node: Version 24\.\S+ installed on this machine/)
+match(mukda('doctor'), /– backup[\s\S]*✓ node: Version 24\.\S+, installed on this machine/)
 
 const server = spawn('node_modules/.bin/node', [`--import=${resolve('src/quick-start.js')}`, 'src/main.ts'], {
   env: {...env, BACKUP_DIR: join(folder, 'secret')},

@@ -154,7 +154,7 @@ test.serial('bars are moved, resized and added by keyboard, and a change is undo
   t.deepEqual(await slotsAfter('The change was undone'), ['head 09-15:5'])
   await page.locator(`[data-auditor="${other}"] .gantt-add`).focus()
   await type('Enter', 'ArrowRight', 'End', 'ArrowLeft', 'Enter', 'Tab', 'Enter')
-  t.deepEqual(await slotsAfter('Placed'), ['other 02-05:4', 'head 09-15:5'])
+  t.deepEqual(await slotsAfter('Added to the schedule'), ['other 02-05:4', 'head 09-15:5'])
 })
 
 test.serial('a conflict is shown beside the bar, where a warning is accepted with a reason', async (t) => {
