@@ -79,7 +79,7 @@ test.serial(
     await take(head, 'ให้คะแนนการประเมิน', name)
     await follow(head, '/scores')
     t.regex(await head.locator('main').innerText(), /เบิกจ่ายได้ครบทุกไตรมาส/)
-    await fillIn(head, await levels(head, '4.5'), undefined, 'ส่งต่อ')
+    await fillIn(head, await levels(head, '4.5'), undefined, 'ยืนยันและส่งคะแนน')
     await take(governor, 'ให้ความเห็นต่อผลการประเมิน', name)
     await follow(governor, '/review')
     await fillIn(governor, {agrees: 'yes'})
