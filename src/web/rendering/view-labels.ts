@@ -86,7 +86,8 @@ export function viewLabels(lang: Lang) {
       const original = parts.filter((part) => part && typeof part === 'string').join(' ')
       const shown = citationIn(lang, original)
       if (shown === original) return original
-      const [english, thai] = [shown, original].map((text) => runtime.escapeExpression(text))
+      const english = runtime.escapeExpression(shown)
+      const thai = runtime.escapeExpression(original)
       return new runtime.SafeString(`${english} · <small lang="th">${thai}</small>`)
     },
     /** A citation or a clause without the Thai original, for places that show or link to the original elsewhere. */

@@ -153,7 +153,7 @@ test('an ordered audit has a last day, which stands on Today, bounds its days an
   if (proposal.items.length > 0) await send(t, chief, proposal.action, accepting(proposal))
   t.true((await slots()).every(({toDay}) => toDay <= '2027-01-20'))
   await fill(t, chief, `${path}/correction`, {...order, specialDueOn: '26/2/2570', reason: 'ขยายเวลา'})
-  t.regex(await textOf(governor, '/alerts'), /จากเดิม 20 ม\.ค\. 2570/)
+  t.regex(await textOf(governor, '/alerts'), /กำหนดเดิม 20 ม\.ค\. 2570/)
 })
 
 test('the printed schedule names the work that it lacks, and years whose holidays are unknown', async (t) => {

@@ -200,7 +200,7 @@ test('a year begins with what stood in the one before, once, and without what be
     [['โครงการถนน', null]],
   )
   const page = await chief.client.get(`${list}/${items[0].id}`)
-  t.regex(page.text, /ปีงบประมาณ 2571 ได้ 3\.00/)
+  t.regex(page.text, /ผลการประเมินปีงบประมาณ 2571: 3\.00/)
   t.regex((await chief.client.get(`${list}/${items[0].id}/risk`)).text, /ปีก่อน: ผู้ตรวจสอบ/)
   t.is((await read(chief, `${list}?year=2572`)).copy, null, 'nothing is left to copy')
   const again = await chief.client.post(`${list}/copies/2572`, {})

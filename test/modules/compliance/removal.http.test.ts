@@ -146,7 +146,7 @@ test('the statement lists every breach that a setting takes from the example pro
     const after = await statementFor(governor)
     const count = failed(before) - failed(after)
     t.is(after.removed.length - before.removed.length, count)
-    t.regex(String((await alertTexts(governor))[0]), new RegExp(`พ้นจากการนับ ${count} รายการ`))
+    t.regex(String((await alertTexts(governor))[0]), new RegExp(`เลิกนับรายการที่ไม่เป็นไปตามเกณฑ์หรือแนวปฏิบัติ ${count} รายการ`))
   }
   t.regex((await governor.get(statementPath)).text, /คือ 15 มกราคม.*ปิดการใช้งานจึงไม่ได้ตรวจ/s)
 })

@@ -98,7 +98,7 @@ test('wrong numbers, a second open change and an overlap are refused; a draft is
   await approve(first)
   for (const end of ['withdrawal', 'impact']) t.is((await hr.post(`${first}/${end}`)).status, 409)
   const overlap = await send(numbers, {...shorter, title: 'ขาดราชการ', 'number-days': '9', fromDay: '1/1/2570'})
-  t.regex(String(problemsIn(overlap.text)), /ซ้อนกับฉบับที่เริ่มใช้ 14 ม.ค. 2570/)
+  t.regex(String(problemsIn(overlap.text)), /ซ้อนกับฉบับที่เริ่มใช้เมื่อ 14 ม.ค. 2570/)
   const end = await save(`${absencePath}/end`, {fromDay: '15/1/2570', reason: 'ยกเลิก'})
   await approve(end)
   t.is(await outcome(), 'not-applicable')

@@ -48,13 +48,13 @@ test('a month stays as it was sent, with what was entered later beside it', asyn
   })
   for (const path of [december(), december('/memo')]) {
     const {text} = await governor.get(path)
-    t.regex(text, /รับใหม่: ส่งไป 2 ขณะนี้ 3/)
+    t.regex(text, /รับใหม่: รายงานไว้ 2 ปัจจุบัน 3/)
     t.deepEqual(await htmlProblems(text), [])
   }
   const file = await fetch(officer.url + december('/export.xlsx'), {headers: {cookie: officer.cookie ?? ''}})
   const rows = (await readSheets(await file.bytes()))[0]?.rows.map(({cells}) => cells.map(textOf).join(' ')) ?? []
   t.true(rows.some((row) => /^รวม .* 0 2 2 2 0 0$/.test(row)))
-  t.true(rows.some((row) => row.includes('รับใหม่: ส่งไป 2 ขณะนี้ 3')))
+  t.true(rows.some((row) => row.includes('รับใหม่: รายงานไว้ 2 ปัจจุบัน 3')))
   t.is((await officer.getJson(`${december()}&view=today`)).json().counts.total.received, 3)
 })
 

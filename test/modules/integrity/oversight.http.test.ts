@@ -22,7 +22,7 @@ test('the chief auditor is alerted to a withdrawal, and reinstates the case for 
   t.like(await page(), {state: 'received', reinstatement: null, withdrawnFor: null})
   t.is((await auditor.get(address)).status, 404)
   t.is((await head.post(href, {reason})).status, 409)
-  t.regex(String(await alertTexts(head)), /เรียกคืน/)
+  t.regex(String(await alertTexts(head)), /คืนสถานะแฟ้ม/)
 })
 
 test('an order whose number was taken since stays withdrawn, also where an earlier release withdrew it', async (t) => {
@@ -47,7 +47,7 @@ test('whatever hides an accusation or bars an overseer raises an alert, and rout
   t.is(await latest(), '')
 
   await head.post(`${address}/bars/new`, {account: chief.accountId, why: 'kin', reason})
-  t.regex(await latest(), /^ปิดกั้น นายชาติ/)
+  t.regex(await latest(), /^ปิดกั้นไม่ให้ นายชาติ/)
   const bar = await deps.db.selectFrom('docketBar').select('id').where('why', '=', 'kin').executeTakeFirstOrThrow()
   await head.post(`${address}/bars/${bar.id}/lifting`, {reason})
   t.regex(await latest(), /^ยกเลิกการปิดกั้น/)
@@ -65,5 +65,5 @@ test('whatever hides an accusation or bars an overseer raises an alert, and rout
   await head.post(`${other.address}/accused/${other.accusedIds[0]}/removal`, {reason})
   t.regex(await latest(), /^นำชื่อ นายจำเลย/)
   await other.take('added', {words: chief.name})
-  t.regex(await latest(), /^ปิดกั้น นายชาติ/)
+  t.regex(await latest(), /^ปิดกั้นไม่ให้ นายชาติ/)
 })

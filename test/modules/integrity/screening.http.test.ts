@@ -43,7 +43,7 @@ test('the governor takes up nobody outside his power, and passes on nobody withi
   const employee = await colleague('จ้าง ประจำดี', [], {personnelType: 'ลูกจ้างประจำ'})
   for (const against of [[await director()], [employee], []])
     t.deepEqual(refusedAt(await (await docket({}, against)).send('screened', ours)), ['end'])
-  t.regex(panelsOn(await (await docket({}, [employee])).page(), 'aside'), /ลูกจ้างประจำ ไม่อยู่ภายใต้บังคับ/)
+  t.regex(panelsOn(await (await docket({}, [employee])).page(), 'aside'), /ลูกจ้างประจำ ซึ่งไม่อยู่ใต้ พ\.ร\.บ\./)
   t.deepEqual(refusedAt(await (await docket()).send('screened', {end: 'other-commander', words: text})), ['end'])
 })
 

@@ -28,9 +28,9 @@ test('a reworded announcement cites the circular before its deadlines, with a wa
   )
   for (const page of [round, request]) t.regex(await printedText(hr, `${page}/print`), /รอบการประเมินเริ่มมาแล้ว \d+ วัน/)
   const pages = [`${round}/print`, request]
-  for (const page of pages) t.regex((await hr.get(page)).text, /ยังไม่ได้ตรวจสอบกับหนังสือ/)
+  for (const page of pages) t.regex((await hr.get(page)).text, /ยังไม่ได้ตรวจสอบหลักเกณฑ์ในประกาศนี้กับหนังสือ/)
   await past(deps, (_, tx) => changeSettings(tx, 'ตรวจแล้ว', {'appraisal.sourceChecked': 'on'}))
-  for (const page of pages) t.notRegex((await hr.get(page)).text, /ยังไม่ได้ตรวจสอบกับหนังสือ/)
+  for (const page of pages) t.notRegex((await hr.get(page)).text, /ยังไม่ได้ตรวจสอบหลักเกณฑ์ในประกาศนี้กับหนังสือ/)
   await sent(t, governor, `${request}/signature`, {outcome: 'approve', version: '1'})
   await sendNow(t, hr, `${round}/announcement`, {announcedOn: '5/4/2570', announcementNumber: '12/2570'})
   const issued = await printedText(hr, `${round}/print`)

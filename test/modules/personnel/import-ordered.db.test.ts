@@ -52,7 +52,7 @@ test('a workbook older than an order brings nobody back to service, and names th
   const report = await send(person(1), person(2, {phone: '042-111-111'}))
   t.like(report, {refused: 1, changed: 1})
   t.like(report.problems[0], {row: 2, column: 'สถานะ', value: 'ปฏิบัติราชการ'})
-  t.regex(report.problems[0]?.problem ?? '', /คำสั่งที่ 12\/2570 มีผลตั้งแต่ 10 ม\.ค\. 2570/)
+  t.regex(report.problems[0]?.problem ?? '', /คำสั่งที่ 12\/2570 ซึ่งมีผลตั้งแต่ 10 ม\.ค\. 2570/)
   t.regex(report.problems[0]?.hint ?? '', /บันทึกคำสั่ง/)
   t.is((await row()).status, 'พ้นจากราชการ')
   const client = (await serve(t, deps)).as(hr.cookie)

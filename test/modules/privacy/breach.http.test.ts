@@ -78,7 +78,7 @@ test('a breach is notified in time with what is known, supplemented, and told to
 test('where only the number of persons is unknown, the page asks for that', async (t) => {
   const {guardian} = await privacyOffice(t)
   const path = pathOf(await guardian.postJson(`${breachesAt}/new`, {...whole, persons: ''}))
-  t.regex((await guardian.get(path)).text, /ยังขาดข้อมูลต่อไปนี้: จำนวนเจ้าของข้อมูลโดยประมาณ</)
+  t.regex((await guardian.get(path)).text, /หนังสือแจ้งเหตุยังขาด: จำนวนเจ้าของข้อมูลโดยประมาณ</)
 })
 
 test('a notice one minute late needs its reasons, which stand in the paper', async (t) => {

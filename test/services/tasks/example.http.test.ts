@@ -77,7 +77,7 @@ onceOf(test)('Today, navigation, briefing, calendar and notifications show every
     const {parts} = (await client.getJson('/monday?lang=en')).json()
     if (parts) {
       const own = parts.flatMap(({items}: {items: Row[]}) => items).find(({href}: Row) => href === '/#overdue')
-      t.is(own?.note ?? '0 in all', `${work.filter(isLate).length} in all`, `briefing of ${name}`)
+      t.is(own?.note ?? '0 in total', `${work.filter(isLate).length} in total`, `briefing of ${name}`)
       briefed += work.filter(isLate).length
     }
 

@@ -66,7 +66,7 @@ test('rows are ranked by open tests, then by amount, and one becomes a finding w
   await explain((await page(ranking)).items[1].explain)
   t.is(await ranked(), '3:2 5:1 2:1 6:1 4:1')
   t.regex(await textOf(auditor, `${ranking}?after=x`), /รายการที่ยังไม่มีผล.*ไม่นับ 2 รายการที่อธิบายแล้ว/)
-  t.like(await sheetOf(ranking), {length: 5, 0: {เลขที่เอกสาร: 'PV-3', จำนวนการทดสอบที่พบ: 2, จำนวนเงินเป็นเลขกลม: 1}})
+  t.like(await sheetOf(ranking), {length: 5, 0: {เลขที่เอกสาร: 'PV-3', จำนวนการทดสอบที่พบข้อบ่งชี้: 2, จำนวนเงินเป็นเลขกลม: 1}})
   const statuses = await Array.fromAsync(
     ['3', '3', '1', '99', 'x'],
     async (line) => (await auditor.client.post(`${ranking}/findings`, {line})).status,

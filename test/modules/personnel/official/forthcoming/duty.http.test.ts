@@ -98,7 +98,7 @@ test('who goes to another office acts for nobody in the old one, and the adminis
   t.is((await deps.db.selectFrom('mandate').select('endedOn').executeTakeFirstOrThrow()).endedOn, '2027-01-10')
   const {items} = await undone()
   t.is(items.length, 1)
-  t.regex(items[0].text, /สำนักงานคลังจังหวัดมุกดาหาร คนเดิมคือ ผู้มีหน้าที่/)
+  t.regex(items[0].text, /สำนักงานคลังจังหวัดมุกดาหาร ผู้ทำหน้าที่คนเดิมคือ ผู้มีหน้าที่/)
   const tiles = (await admin.client.getJson('/')).json()
   t.regex(JSON.stringify(tiles), /หาผู้รับหน้าที่ต่อในบทบาทที่ว่าง/)
   const office = `/personnel/units/${id(treasury)}`

@@ -162,7 +162,7 @@ test('a list offers as many to be taken away as may be, and to others none', asy
   const {sign, ids} = await register(t)
   const clerk = (await (await sign(['agency-hr-clerk'], health, ids[0])).getJson('/personnel/officials')).json()
   t.is(clerk.total, 2)
-  t.is(clerk.export[0].label, 'ไฟล์ Excel จำนวน 1 คน')
+  t.is(clerk.export[0].label, 'ไฟล์ Excel (บุคลากร 1 คน)')
   const governor = await sign(['governor'], province)
   t.is((await governor.getJson('/personnel/officials')).json().export, null)
   t.is((await governor.get('/personnel/officials/export.xlsx')).status, 403)

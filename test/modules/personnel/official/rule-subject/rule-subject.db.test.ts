@@ -86,7 +86,7 @@ test('an id sealed with a key that is lost is not known, and stops neither a che
   const client = (await serve(t, lost)).as(cookie)
   const page = await client.get(`/personnel/officials/${people[0]?.id}`)
   t.is(page.status, 200)
-  t.true(page.text.includes('อ่านไม่ได้'))
+  t.true(page.text.includes('ระบบแสดงเลขนี้ไม่ได้'))
   t.is((await client.get(`/personnel/officials/${people[0]?.id}/correction`)).status, 200)
   t.is((await client.post(`/personnel/officials/${people[0]?.id}/revelation`)).status, 409)
 })
