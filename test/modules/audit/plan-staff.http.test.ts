@@ -90,8 +90,8 @@ for (const way of ['proposal', 'from-paper', 'typed'])
     if (way === 'from-paper') await record(t, chief, `${plan}/from-paper`, paper)
     if (way === 'typed') {
       t.is(await retype(chief.client, `${plan}/foundation`, {auditors: '2'}), 303)
-      for (const path of [plan, `${plan}/proposal`]) t.regex((await chief.client.get(path)).text, /ปีนั้นมี 1 คน/)
-      t.regex((await fill(chief.client, `${plan}/from-paper`, paper)).text, /ปีนั้นมี 1 คน/)
+      for (const path of [plan, `${plan}/proposal`]) t.regex((await chief.client.get(path)).text, /ปีนั้นมีผู้ตรวจสอบ 1 คน/)
+      t.regex((await fill(chief.client, `${plan}/from-paper`, paper)).text, /ปีนั้นมีผู้ตรวจสอบ 1 คน/)
     }
     t.regex((await chief.client.getJson(`${plan}/print`)).text, way === 'typed' ? /"2 คน/ : /"1 คน/)
   })

@@ -76,12 +76,12 @@ test('rows that cannot be taken say why, and the others are taken', async (t) =>
   const keeper = await person(deps, {roles: ['hr-officer'], unitId: id(provinceName), officialId})
   const file = await deps.db.selectFrom('official').selectAll().where('id', '=', head.id).executeTakeFirstOrThrow()
   const rows = [
-    ['ใครเอ่ย ไม่มีตัว,80,,', /ไม่พบในทะเบียน/],
+    ['ใครเอ่ย ไม่มีตัว,80,,', /ไม่พบบุคคลนี้ในทะเบียน/],
     ['มานะ อดทน,80,,', /หลายคน/],
     ['ปิติ รับจ้าง,80,,', /ประเภทบุคลากร/],
     ['สมใจ งานบุคคล,99,,', /ของตนเอง/],
     [`ใครเอ่ย อีกคน,80,,${readableNationalId(deps.keys, file)}`, /ชื่อไม่ตรง/],
-    ['ชูใจ รักวัฒนธรรม,101,,', /หลายแถว.*100/],
+    ['ชูใจ รักวัฒนธรรม,101,,', /มากกว่าหนึ่งแถว.*100/],
     ['ชูใจ รักวัฒนธรรม,70,ดีเด่น,', /ช่วงคะแนนที่ประกาศ/],
   ] as const
   const {at, problems, apply} = await preview([...rows.map(([row]) => row), 'วีระ ขยันยิ่ง,80,,'], nobody.as(keeper.cookie))

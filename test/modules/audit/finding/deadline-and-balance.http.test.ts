@@ -109,7 +109,7 @@ test('money that is owed at the closure needs a reason, and stays in the reports
   const verdict = {outcome: 'verified', onDay: '15/1/2570', words: 'ตรวจแล้ว', version: await versionAt(chief, verify)}
   await upload(chief, verify, verdict, 'ใบเสร็จ.txt')
   t.regex(await pageText(chief.client, `${address}/closing`), /ขณะนี้ค้างส่งคืน 48,500/)
-  t.regex(await resend(t, chief, `${second}/closure`, {words: 'ยุติ'}, 422), /ยังค้างส่งคืน 48,500/)
+  t.regex(await resend(t, chief, `${second}/closure`, {words: 'ยุติ'}, 422), /ยังมีเงินค้างส่งคืน 48,500/)
   await resend(t, chief, `${second}/closure`, {words: 'ยุติ', unreturnedReason: 'ผ่อนชำระ'})
   t.regex((await alertTexts(governor.client)).join(), /48,500/)
   turnTo('2027-10-20')
@@ -145,5 +145,5 @@ test('the Auditor General’s demand owes a report every 60 days and its end wit
   t.is((await rowOf(finding)).replyDueOn, '2027-03-05')
   t.is(await breaches(), 0)
   await resend(t, chief, `${finding}/correction`, {damage: '30,000'})
-  t.regex((await alertTexts(governor.client)).join(), /ลดลง 70,000/)
+  t.regex((await alertTexts(governor.client)).join(), /ปรับลดจำนวนเงินของข้อตรวจพบลง 70,000/)
 })

@@ -42,7 +42,7 @@ for (const table of ['officialStatus', 'officialPosting'] as const)
     t.deepEqual(await alerts(), [])
     const change = table === 'officialStatus' ? left : {unitId: top, postingManner: 'change', postingSince: '15/1/2570'}
     const refused = await correct(hr, official.id, {...change, orderNumber: ''})
-    t.regex(refused.text, /ผู้ทำหน้าที่หัวหน้าสำนักงานจังหวัด เปลี่ยนเป็นบุคคลอื่น[\s\S]*name="orderNumber"/)
+    t.regex(refused.text, /รายการนี้มีผลต่อผู้ทำหน้าที่หัวหน้าสำนักงานจังหวัด[\s\S]*name="orderNumber"/)
     t.is(await chiefs(), 1)
     await correct(hr, official.id, {...change, orderNumber: '9/2570'})
     t.is(await chiefs(), 0)
@@ -54,7 +54,7 @@ for (const table of ['officialStatus', 'officialPosting'] as const)
 test('an order warns that it removes the Chief, its typist cannot dismiss the alert, and cancelling restores him', async (t) => {
   const {hr, draft, record, enforce, chiefs} = await office(t)
   const at = await draft({kind: 'resign'})
-  t.regex((await hr.get(at)).text, /ผู้ทำหน้าที่หัวหน้าสำนักงานจังหวัด เปลี่ยนเป็นบุคคลอื่น/)
+  t.regex((await hr.get(at)).text, /รายการนี้มีผลต่อผู้ทำหน้าที่หัวหน้าสำนักงานจังหวัด/)
   await enforce(at)
   t.is(await chiefs(), 0)
   t.like(
