@@ -64,6 +64,8 @@ test.serial('an agreement goes from the province to an agency, is signed by both
   house().deps.clock.today = () => '2027-04-05'
   await head.goto('/')
   await head.getByRole('link', {name: 'ส่งรายงานผลตามคำรับรอง'}).click()
+  await head.waitForURL(/\/reports\/6$/)
+  await head.goto(agreement)
   await head
     .locator('#indicators')
     .getByRole('link', {name: new RegExp(disbursement)})
