@@ -72,7 +72,7 @@ test('a typed figure that differs from an agency’s is asked back, and the pape
   await agencySends(0, {value1: '30'})
   await reopen(report)
   const asked = await postGrid(hr, report, {})
-  t.regex(asked.text, /ไม่ตรงกับตัวเลขที่ผู้รับตัวชี้วัดรายงาน \(30\)/)
+  t.regex(asked.text, /ผลต่างจากที่ผู้รับตัวชี้วัดรายงาน \(30\)/)
   await asked.again()
   await (await postGrid(hr, report, {note2: 'ตัดเรื่องซ้ำออก'})).again()
   t.regex(JSON.stringify((await pageOf(hr, report)).send), /\(30\)/)
