@@ -5,14 +5,14 @@ import type {Lang} from '#thai'
 
 const titlesFile = new URL('../../../rules/sources/english-titles.json', import.meta.url)
 
-/** `[thai, english]`, with the longest title first, because one title can contain another. */
+/** Pairs of an instrument's Thai and English titles. The longest comes first, because one title can contain another. */
 const titles = once(() =>
   Object.entries<string>(JSON.parse(readFileSync(titlesFile, 'utf8'))).sort(
     ([one], [other]) => other.length - one.length,
   ),
 )
 
-/** The words of clause references, in the order in which they are replaced. */
+/** The Thai words of a clause reference with their English. A word stands before any shorter word that it contains. */
 const clauseWords = Object.entries({
   'มาตรฐาน รหัส': 'standard',
   มาตรฐาน: 'standard',

@@ -130,7 +130,7 @@ export async function reportsMissing(db: Reader, ability: Ability, today: Day, m
   return {count: Number(row?.count ?? 0), returned: Number(row?.returned ?? 0), agreementId: row?.agreementId ?? null}
 }
 
-/** What the titles of these agreements are made from. */
+/** Returns the party's name, the unit's name and the fiscal year of each agreement, from which Today builds a title. */
 export const agreementNames = (db: Reader, ids: string[]) =>
   db
     .selectFrom('agreement')

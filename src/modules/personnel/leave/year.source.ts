@@ -11,7 +11,10 @@ type Row = ListedPerson & {figures?: ReturnType<typeof yearFigures> | undefined}
 
 const summedFigures = ['sick', 'personal', 'vacation', 'other'] as const
 
-/** Without a `year` no figures are calculated. The last argument ends a cached answer when the office's rules change. */
+/**
+ * Reads everybody in the leave table, with the leave figures of `year` unless that is null.
+ * `_law` is only part of the cache key, so that a change to the office's rules invalidates the cached rows.
+ */
 const readAllRows = cached(
   async (db, deps: Deps, ability: Ability, q: string, unit: string, year: number | null, _law: unknown[]) => {
     const people: Row[] = await listPeople(db, ability, {q, unit})

@@ -27,7 +27,10 @@ function holderName({holders: [holder]}: ShownPosition): ColumnValue {
   return holder.official ? `${holder.official.firstName} ${holder.official.surname}` : hiddenValue
 }
 
-/** `query` is JSON, so that the cache compares it by value. The last argument ends a cached answer at midnight. */
+/**
+ * Reads all positions that match `query`, which is JSON so that the cache compares it by value.
+ * `_today` is only part of the cache key, because the date since which a position is vacant depends on today's date.
+ */
 const readAllPositions = cached(
   async (db, deps: Deps, ability: Ability, query: string, needsHolders: boolean, _today: Day) => {
     const rows = await listPositions(db, ability, JSON.parse(query), null, Number.MAX_SAFE_INTEGER)

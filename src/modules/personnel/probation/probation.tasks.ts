@@ -16,7 +16,7 @@ import {
   standingOf,
 } from './probation.ts'
 
-/** Up to this number, each overdue evaluation is notified by itself. */
+/** Up to this many overdue evaluations get one notification each. A larger number is notified as one count. */
 const maxNotified = 3
 
 /** The officials in one state of probation. `named` is empty if there are too many for Today to name. */
