@@ -68,7 +68,7 @@ test.serial('HR sends the workbook of the office, sees what it would do, and has
   const proxy = {status: 413, contentType: 'text/html', body: '<html><h1>413 Request Entity Too Large</h1></html>'}
   await page.route('**/personnel/imports', (route) => route.fulfill(proxy), {times: 1})
   await page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click()
-  await page.getByText('เครื่องแม่ข่ายตัวกลางไม่รับไฟล์เนื่องจากมีขนาดใหญ่เกินไป').waitFor()
+  await page.getByText('พร็อกซีเซิร์ฟเวอร์ไม่รับไฟล์เนื่องจากมีขนาดใหญ่เกินไป').waitFor()
   await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'พร้อมนำเข้า')
 
   await tab(page, 'ทั้งหมด 420').waitFor()

@@ -125,7 +125,7 @@ test('the letters of an audit reach the agency, and the distribution list holds 
   smtp.mode = 'down'
   await smtp.deliver()
   minutesLater(deps, 61)
-  t.regex((await auditor.get('/')).text, /ตรวจหนังสือที่ยังค้างส่งทางอีเมล/)
+  t.regex((await auditor.get('/')).text, /ตรวจสอบหนังสือที่ยังค้างส่งทางอีเมล/)
   smtp.mode = 'up'
   const files = (await smtp.deliver()).map(wordFiles)
   t.deepEqual(

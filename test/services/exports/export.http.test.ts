@@ -101,7 +101,7 @@ test('a long list is written in the background, for the one who asked alone, and
   const {location} = await client.post(`${list}/export`, sent)
   t.is((await client.post(`${list}/export`, sent)).location, location, 'sent twice, made once')
   const waiting = (await client.getJson(location ?? '')).json()
-  t.is(waiting.title, 'จัดทำไฟล์บุคลากร')
+  t.is(waiting.title, 'จัดทำไฟล์ข้อมูลบุคลากร')
   t.is(waiting.location, null)
   await runJobs(deps)
   const made = (await client.getJson(location ?? '')).json()

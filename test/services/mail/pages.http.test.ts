@@ -100,7 +100,7 @@ test('the administrator sees who was not reached and why, nothing of what it say
   const seen = async () => {
     const {lead, unreached, withoutCount} = (await admin.getJson('/health/mail')).json()
     const check = (await admin.getJson('/health')).json().checks.find(({name}: {name: string}) => name === 'mail')
-    return {lead, unreached, withoutCount, ok: check.ok, tile: (await admin.get('/')).text.includes('ตรวจอีเมลที่ส่งไม่ได้')}
+    return {lead, unreached, withoutCount, ok: check.ok, tile: (await admin.get('/')).text.includes('ตรวจสอบอีเมลที่ส่งไม่สำเร็จ')}
   }
   const before = await seen()
   t.like(before, {ok: false, tile: false, withoutCount: 1})
