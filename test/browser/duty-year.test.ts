@@ -34,8 +34,8 @@ test.serial('the HR officer closes a year of ethics and ITA with six produced pa
       for (const {id} of left) await waiveItem(tx, id, null, 'ไม่มีในปีนี้')
     })
     await page.goto(path)
-    await page.locator('#next').getByRole('link', {name: 'ปิดปี'}).click()
-    await send('ปิดปี')
+    await page.locator('#next').getByRole('link', {name: 'ปิดภารกิจประจำปี'}).click()
+    await send('ปิดภารกิจประจำปี')
     t.true(await page.getByText('ปิดภารกิจประจำปีเมื่อ 28 ก.ย. 2570').isVisible())
   }
 
@@ -66,7 +66,7 @@ test.serial('the HR officer closes a year of ethics and ITA with six produced pa
 
   const openness = await open(/ITA/)
   await follow('เผยแพร่ทุกรายการที่พร้อม')
-  await page.getByLabel('ตรวจแล้วว่ารายการที่เลือกครบทุกข้อกำหนด').check()
+  await page.getByLabel('ตรวจสอบแล้วว่ารายการที่เลือกเป็นไปตามข้อกำหนดครบทุกข้อ').check()
   const produced = await page.locator('input[name=items]:checked').count()
   t.true(produced >= 6, `${produced} pages`)
   await send('เผยแพร่ต่อสาธารณะ')

@@ -24,7 +24,7 @@ test('on a phone an officer records a site visit with its position, and the resu
   await page.goto((await matter()).address)
   await openMenu(page)
   await follow('บันทึกการลงพื้นที่')
-  await press('ใช้ตำแหน่งปัจจุบันของเครื่อง')
+  await press('ใช้ตำแหน่งปัจจุบัน')
   await page.getByText('ประมาณ 12 เมตร').waitFor()
   await page.locator('#f-found').fill('คอสะพานทรุด รถผ่านไม่ได้')
   await page

@@ -27,7 +27,7 @@ test.serial('an official reports a gift on his phone, and returns it when the go
   await governor.goto('/')
   await governor.getByRole('link', {name: 'วินิจฉัยรายงานการรับของขวัญ'}).click()
   await governor.getByLabel('ให้ส่งคืนผู้ให้').check()
-  await governor.getByRole('button', {name: 'ลงคำวินิจฉัย'}).click()
+  await governor.getByRole('button', {name: 'ยืนยันคำวินิจฉัย'}).click()
   await governor.getByText('รอส่งคืน').waitFor()
 
   await page.reload()

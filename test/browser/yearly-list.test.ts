@@ -30,7 +30,7 @@ test.serial("next year's ITA list goes from a workbook to /open", async (t) => {
       .setInputFiles({name, mimeType: 'application/octet-stream', buffer: Buffer.from(bytes)})
 
   await page.goto('/duties/years/new?kind=openness&year=2571')
-  await send('เปิดปี')
+  await send('เปิดภารกิจประจำปี')
   const warning = page.getByText('เป็นฉบับปี 2569 ควรเปลี่ยนเป็นฉบับปี 2571')
   await warning.waitFor()
   await follow('นำเข้าบัญชีรายการ')

@@ -40,7 +40,7 @@ test('a gap shows nowhere until the result is told; then it is counted, and begi
   t.deepEqual((await read(hr, development)).needs.rows, [])
   for (const client of [official.client, head.client]) {
     t.is((await client.post(begin)).status, 404)
-    t.notRegex((await client.get(form)).text, /เริ่มแผนพัฒนา/)
+    t.notRegex((await client.get(form)).text, /เริ่มจัดทำแผนพัฒนา/)
   }
   await tell()
   const counted = (await read(hr, development)).needs.rows.map(({need, people}: never) => [need, people])

@@ -78,7 +78,7 @@ test('on day 16 the member is out by itself, before any job, and the job tells n
   t.is((await members()).length, 3)
   turnTo('2027-04-07')
   t.deepEqual([(await members()).length, await next()], [2, ['members-changed']])
-  t.regex((await officer.get(path)).text, /หยุดไว้จนกว่าจะมีคำสั่งเปลี่ยนแปลงกรรมการ[\s\S]*7 เม.ย. 2570: ไม่ได้สั่งคำคัดค้าน/)
+  t.regex((await officer.get(path)).text, /หยุดการสอบสวนไว้จนกว่าจะมีคำสั่งเปลี่ยนแปลงกรรมการ[\s\S]*7 เม.ย. 2570: ไม่ได้สั่งคำคัดค้าน/)
   t.is((await sign()).status, 409)
   t.is((await send('meeting', await meeting('questioning'))).status, 409)
   turnTo('2027-04-09')
