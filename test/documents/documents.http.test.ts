@@ -186,7 +186,10 @@ inLibreOffice(test)('each opens in LibreOffice, and its text is the text of the 
 const imprint = /^.*( [\da-f]{8}){4}\n/gm
 
 const textOf = (html: string) => plainText(sheetOf(html))
-const solid = (text: string) => text.replace(/\s+/g, '').normalize()
+
+/** A copy of personal data prints when a session was last used, and that time advances while the tests run. */
+const timeOfLastUse = /(?<=ใช้งานล่าสุด).{0,20}?\d\d:\d\d/g
+const solid = (text: string) => text.replace(/\s+/g, '').normalize().replace(timeOfLastUse, '')
 
 /** The head of a table is repeated on each page. */
 const headsOf = (html: string) =>
@@ -204,7 +207,7 @@ function joined(pages: readonly string[], heads: readonly string[], expected: st
 }
 
 once('a paper is the same for a reader whose pages are in English', async (t) => {
-  const sheetIn = (html: string) => meant(/<main.*<\/main>/s.exec(html)?.[0] ?? '').replace(/<[^>]*>|\s/g, '')
+  const sheetIn = (html: string) => solid(meant(/<main.*<\/main>/s.exec(html)?.[0] ?? '').replace(/<[^>]*>/g, ''))
   const others: string[] = []
   for (const {name, address, client} of papers) {
     // Some documents list who has read a record, so the sample's own page may be outdated by now.
