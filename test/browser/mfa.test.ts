@@ -45,7 +45,7 @@ test.serial(
     await press(page, 'ยืนยันและเริ่มใช้')
     t.deepEqual(await problemsOf(page, 'รหัสสำรอง'), [])
     const [recovery = ''] = (await page.getByLabel('รหัสสำรองของบัญชี').inputValue()).split('\n')
-    await follow(page, 'เก็บรหัสแล้ว')
+    await follow(page, 'ฉันเก็บรหัสสำรองไว้แล้ว')
     await heading(page, 'เปลี่ยนรหัสผ่าน').waitFor()
 
     for (const code of [codeOf(key, deps.clock.now(), 30), recovery]) {
@@ -82,7 +82,7 @@ test.serial('somebody adds a passkey and comes in by it; its answer counts for o
   t.deepEqual(await problemsOf(page, 'เพิ่มพาสคีย์'), [])
   await page.getByLabel('ชื่ออุปกรณ์').fill('เครื่องที่ห้องทำงาน')
   await press(page, 'สร้างพาสคีย์')
-  await follow(page, 'เก็บรหัสแล้ว')
+  await follow(page, 'ฉันเก็บรหัสสำรองไว้แล้ว')
   await page.getByText('พาสคีย์ · เครื่องที่ห้องทำงาน').first().waitFor()
   t.deepEqual(await problemsOf(page, 'การยืนยันขั้นที่สอง'), [])
 

@@ -39,7 +39,7 @@ test.serial(
     await hr.goto('/personnel/salary-rounds')
     await follow('เริ่มรอบการเลื่อนเงินเดือน')
     await box(hr, 'ใช้ตั้งแต่วันที่').fill('1/10/2560')
-    await box(hr, 'ตรวจกับเอกสาร').fill('ตารางของสำนักงาน')
+    await box(hr, 'เอกสารที่ใช้ตรวจสอบ').fill('ตารางของสำนักงาน')
     await press('ยืนยันตาราง')
     await hr.getByRole('radio', {name: /1 เม.ย. 2570/}).check()
     await press('เริ่มรอบ')

@@ -60,7 +60,7 @@ test.serial(
     await again.getByText('เชื่อมบัญชีด้วยเลขประจำตัวประชาชน').waitFor()
     await again.goto('/')
     await goByMenu(again, '/sign-on/provider')
-    await follow(again, 'ทดลองยืนยันตัวตน')
+    await follow(again, 'ทดสอบการยืนยันตัวตน')
     await atProvider(again)
     await isSound(again, 'เชื่อมกับบัญชี admin อยู่แล้ว')
 

@@ -56,7 +56,7 @@ test.serial('from a bar of the statistics to its people, with another column and
   await page.getByRole('link', {name: '55–59 ปี'}).click()
   await page.getByRole('link', {name: 'เลือกคอลัมน์และตัวกรอง'}).click()
   await page.getByRole('checkbox', {name: 'เงินเดือน'}).check()
-  await box(page, 'เก็บไว้ในชื่อ').fill('ใกล้เกษียณ')
+  await box(page, 'บันทึกเป็นชื่อ').fill('ใกล้เกษียณ')
   await page.getByRole('button', {name: 'แสดงบัญชี'}).click()
   await page.getByText('บันทึกบัญชีรายชื่อ “ใกล้เกษียณ” แล้ว').waitFor()
   t.is(await page.getByRole('columnheader', {name: 'เงินเดือน'}).count(), 1)

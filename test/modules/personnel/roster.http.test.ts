@@ -81,7 +81,7 @@ test('time out of service is no service, and a past day has its own salary and p
   t.deepEqual(await listed(hr, 'columns=service,salary'), [['นายกมล ใจดี', '12', '31,000']])
   t.deepEqual(await listed(hr, 'columns=service,salary&asOf=1/11/2569'), [['นายกมล ใจดี', '12', '30,000']])
   t.deepEqual(await listed(hr, 'asOf=1/1/2567'), [])
-  t.deepEqual(await listed(hr, 'columns=service,level&asOf=1/1/2560'), [['นายกมล ใจดี', '4', 'ยังไม่บันทึก']])
+  t.deepEqual(await listed(hr, 'columns=service,level&asOf=1/1/2560'), [['นายกมล ใจดี', '4', 'ยังไม่ได้บันทึก']])
   t.is((await listed(hr, 'asOf=30/9/2591')).length, 1)
   t.is((await listed(hr, 'asOf=1/10/2591')).length, 0, 'he has retired by then')
 })
@@ -165,8 +165,8 @@ test('statistics keep not recorded apart from none, and each figure leads to tho
   await add('คมสัน', {personnelType: 'พนักงานราชการ', education: 'ช่างไม้'})
   t.like(await counts(hr), {
     age: {'35–39 ปี': 2, '55–59 ปี': 1},
-    sex: {ชาย: 1, หญิง: 1, ยังไม่บันทึก: 1},
-    educationLevel: {ปริญญาโท: 1, วุฒิที่ไม่ทราบระดับ: 1, ยังไม่บันทึก: 1},
+    sex: {ชาย: 1, หญิง: 1, ยังไม่ได้บันทึก: 1},
+    educationLevel: {ปริญญาโท: 1, วุฒิที่ไม่ทราบระดับ: 1, ยังไม่ได้บันทึก: 1},
     level: {ชำนาญการ: 2, ไม่มีระดับ: 1},
   })
   for (const query of ['', 'asOf=1/1/2560', 'kind=ข้าราชการ']) {

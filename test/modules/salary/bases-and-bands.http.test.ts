@@ -41,5 +41,5 @@ test('government employees have the bands that the office sets, and their lowest
     'rate-พนักงานราชการ-ต้องปรับปรุง': {value: '0.00'},
   })
   const typed = {'rate-พนักงานราชการ-ต้องปรับปรุง': '1', confirmed: 'none'}
-  t.regex((await typeOver(hr, pool, typed)).text, /ได้ร้อยละ 1.00 ทั้งที่ผลการประเมินอยู่ระดับต่ำสุด/)
+  t.regex((await typeOver(hr, pool, typed)).text, /ได้เลื่อนร้อยละ 1.00 ทั้งที่ผลการประเมินอยู่ในระดับต่ำสุด/)
 })

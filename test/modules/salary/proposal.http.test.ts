@@ -46,7 +46,7 @@ test('more for a worse result is asked back, once', async (t) => {
   const inverted = {'rate-วิชาการ-ดีเด่น': '1'}
   const {status, text} = await send(inverted)
   t.is(status, 409)
-  t.regex(text, /พอใช้ ได้ร้อยละ 2.00 แต่ วิชาการ ดีเด่น/)
+  t.regex(text, /พอใช้ ได้เลื่อนร้อยละ 2.00 แต่ วิชาการ ดีเด่น/)
   t.is((await send({...inverted, confirmed: /name="confirmed" value="(\w+)"/.exec(text)?.[1]})).status, 303)
   t.is((await send()).status, 303)
 })

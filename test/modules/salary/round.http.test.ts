@@ -128,7 +128,7 @@ test('percentages are tried out without being saved, and 9.80 baht over the budg
   const over = {'rate-วิชาการ-ดีเด่น': '3.6'}
   t.like((await tried({})).totals, {payroll: 14_334_000, budget: 430_020, used: 429_000, remainder: 1020})
   t.like((await tried(over)).tiles[3], {value: '9.80', tone: 'danger'})
-  t.regex((await tried({'rate-ทั่วไป-ดี': 'สาม'})).trial, /ร้อยละที่ไม่ถูกต้อง/)
+  t.regex((await tried({'rate-ทั่วไป-ดี': 'สาม'})).trial, /ร้อยละบางรายการไม่ถูกต้อง/)
   t.like((await model(hr, pool)).totals, {used: 0, withoutRate: 5})
   const refused = await typeOver(hr, pool, {...fitting, ...over})
   t.is(refused.status, 422)
@@ -175,7 +175,7 @@ test('a corrected score and a transfer are shown, stop the orders, and are taken
   t.regex(problemsIn((await hr.post(`${round}/orders`, {cites: 'กฎ'})).text), /ข้อมูลของบุคลากร 2 คนมีการเปลี่ยนแปลง/)
   await save(`${round}/changes`)
   t.like(await row('จัตวา'), {grade: 'ดีเด่น', percent: '3.50'})
-  t.regex((await row('โท')).under, /เปลี่ยนระหว่างรอบ/, 'he stays in the pool that has his salary')
+  t.regex((await row('โท')).under, /เปลี่ยนแปลงระหว่างรอบ/, 'he stays in the pool that has his salary')
   const refused = await hr.post(`${round}/orders`, {cites: 'กฎ'})
   t.regex(problemsIn(refused.text), /เกินวงเงินอยู่ 149\.80 บาท/)
   await save(`${round}/proposal`)

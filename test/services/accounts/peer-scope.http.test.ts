@@ -70,7 +70,7 @@ const confirm = async (client: Client, {confirmation}: Decision) =>
 const isListed = async (client: Client, {page}: Decision) =>
   (await client.getJson('/accounts/confirmations')).text.includes(page)
 
-const hasTask = async (client: Client) => (await client.get('/')).text.includes('ยืนยันบทบาทและการกู้บัญชี')
+const hasTask = async (client: Client) => (await client.get('/')).text.includes('ยืนยันบทบาทและการกู้คืนบัญชี')
 
 async function assertRefused(t: ExecutionContext, client: Client, decision: Decision, status = 404) {
   t.false(await isListed(client, decision))

@@ -39,7 +39,7 @@ test('a pen’s day before the paper came there, or to come, is refused', async 
   const pen = {signer: deputy, outcome: 'agree'}
   const early = await recordPen(office, front, paper, {...pen, signedOn: '14/1/2570'})
   t.is(early.status, 422)
-  t.regex(early.text, /วันที่ลงนามต้องไม่ก่อนวันที่ผู้ลงนามได้รับเรื่อง \(15 ม\.ค\. 2570\)/)
+  t.regex(early.text, /วันที่ลงนามต้องไม่อยู่ก่อนวันที่ผู้ลงนามได้รับเรื่อง \(15 ม\.ค\. 2570\)/)
   const late = await recordPen(office, front, paper, {...pen, signedOn: '16/1/2570'})
   t.is(late.status, 422)
   t.regex(late.text, /วันที่ลงนามต้องไม่เกินวันนี้/)

@@ -120,7 +120,7 @@ onServer(test)('a program that may not drop tables says who can help, and stays 
   const client = await serve(t, {...deps, db})
   const answer = await client.post('/setup/restore', {code: (await firstRunCode(deps)) ?? '', file})
   t.is(answer.status, 409)
-  t.regex(answer.text, /ไม่มีสิทธิ์เปลี่ยนตาราง/)
+  t.regex(answer.text, /ไม่มีสิทธิ์แก้ไขโครงสร้างตาราง/)
   const checks = () => sql<{on: number}>`select @@foreign_key_checks as \`on\``.execute(db)
   const connections = await Promise.all(Array.from({length: 10}, checks))
   t.true(

@@ -43,7 +43,7 @@ test('for a powerful role a second person decides, within three days', async (t)
     return (await governor.getJson('/accounts/confirmations')).json().items[0].href
   }
   const first = await ask(both)
-  t.true((await governor.get('/')).text.includes('ยืนยันบทบาทและการกู้บัญชี'))
+  t.true((await governor.get('/')).text.includes('ยืนยันบทบาทและการกู้คืนบัญชี'))
   t.regex((await who.client.get('/account/factor')).text, /รอบุคคลที่สองยืนยัน/)
   const refused = [asAdmin, both, who.client, stranger].map((it) => it.post(first, {answer: 'confirmed'}))
   t.deepEqual(
