@@ -135,7 +135,7 @@ async function resolve(t: ExecutionContext, accused: string, text: string, lette
   await submit(page, {heldOn: '15/1/2570', place: 'ห้องประชุมแก้วมุกดา'})
   const meeting = pathOf(page)
   await page.goto('/meetings/offers')
-  await page.locator('tr', {hasText: 'การดำเนินการทางวินัย'}).getByRole('link', {name: 'บรรจุในวาระ'}).click()
+  await page.locator('tr', {hasText: 'การดำเนินการทางวินัย'}).getByRole('link', {name: 'บรรจุในระเบียบวาระ'}).click()
   await submit(page, {meetingId: meeting.split('/').at(-1) ?? ''})
   await page.goto(meeting)
   await link(page, 'บันทึกการส่งหนังสือเชิญ')

@@ -29,7 +29,7 @@ test.serial(
     await page.getByRole('link', {name: 'ยกมือ'}).click()
     await vote(page, '2', '3')
     await page.getByRole('button', {name: 'บันทึกมติและปิดเรื่อง'}).click()
-    await page.getByText(/จะพิมพ์ว่า/).waitFor()
+    await page.getByText(/จะระบุข้อความว่า/).waitFor()
     await page.getByRole('button', {name: 'บันทึกมติและปิดเรื่อง'}).click()
     await page.getByText(/เห็นชอบ 2 ไม่เห็นชอบ 3 .*ไม่ผ่าน/).waitFor()
     await page.locator('summary', {hasText: 'เลิกประชุม'}).click()

@@ -76,7 +76,7 @@ test.serial('of two windows the second is shown what the first saved, and decide
   await said(other, /มีการบันทึกข้อความจากหน้าต่างอื่นแล้ว[\s\S]*จากหน้าต่างแรก/)
   t.is(await savedOf(first), 'จากหน้าต่างแรก', 'nothing is written over unasked')
   await notes(other).fill('จากหน้าต่างแรก จากหน้าต่างที่สอง')
-  await other.getByRole('button', {name: 'เก็บบันทึก'}).click()
+  await other.getByRole('button', {name: 'บันทึกข้ออภิปราย'}).click()
   await said(other, /^บันทึกแล้ว/)
   t.is(await savedOf(first), 'จากหน้าต่างแรก จากหน้าต่างที่สอง')
 })

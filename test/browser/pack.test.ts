@@ -44,7 +44,7 @@ async function add(page: Page, title: string, file: Awaited<ReturnType<typeof pd
 
 async function packOf(page: Page): Promise<string[]> {
   await page.getByRole('link', {name: 'ดาวน์โหลดทั้งเล่ม'}).click()
-  await page.getByText('จัดเล่มเสร็จแล้ว').waitFor({timeout: 60_000})
+  await page.getByText('จัดทำเล่มเอกสารเสร็จแล้ว').waitFor({timeout: 60_000})
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', {name: /PDF/}).click()])
   return pagesIn(readFileSync(await download.path()))
 }
@@ -90,11 +90,11 @@ test.serial('a member’s evening on a phone, with a secret item from which anot
   const place = await chair.evaluate('scrollY')
   await chair.getByRole('link', {name: 'เขียนบันทึก'}).click()
   await chair.getByRole('textbox', {name: 'บันทึกส่วนตัว'}).fill('ถามเรื่องน้ำหนัก')
-  await chair.getByText('เก็บบันทึกแล้ว').waitFor()
+  await chair.getByText(/^บันทึกแล้ว/).waitFor()
   await chair.getByRole('link', {name: 'ปิดบันทึก'}).click()
   t.is(await chair.evaluate('scrollY'), place, 'writing a note does not lose his place')
   t.deepEqual([...(await tooWide(chair)), ...(await axe(chair))], [])
-  await chair.getByRole('link', {name: 'ถัดไป 4.2 (ลับ)'}).click()
+  await chair.getByRole('link', {name: 'เรื่องถัดไป 4.2 (ลับ)'}).click()
   await chair.getByRole('heading', {name: 'การลงโทษทางวินัย'}).waitFor()
   const whole = await packOf(chair)
   t.regex(whole.join(), /จัดทำครั้งที่ 2.*ตารางที่แก้แล้ว.*พยานปากเอก/s)
@@ -103,7 +103,7 @@ test.serial('a member’s evening on a phone, with a secret item from which anot
 
   const recused = await house().as('member', phone)
   await recused.goto(first)
-  await recused.getByRole('link', {name: 'ถัดไป 4.3'}).click()
+  await recused.getByRole('link', {name: 'เรื่องถัดไป 4.3'}).click()
   const without = await packOf(recused)
   t.notRegex(without.join(), secretWords)
   t.is(without.at(-1), whole.at(-1), 'the last page has the same number')
@@ -111,6 +111,6 @@ test.serial('a member’s evening on a phone, with a secret item from which anot
   await secretary.goto(`${meeting}/pack/paper`)
   await secretary.getByRole('combobox', {name: 'กรรมการ'}).fill('มาลี')
   await secretary.getByRole('option', {name: /มาลี/}).click()
-  await secretary.getByRole('button', {name: 'จัดเล่ม'}).click()
-  await secretary.getByText('จัดเล่มเสร็จแล้ว').waitFor({timeout: 60_000})
+  await secretary.getByRole('button', {name: 'จัดทำเล่มเอกสาร'}).click()
+  await secretary.getByText('จัดทำเล่มเอกสารเสร็จแล้ว').waitFor({timeout: 60_000})
 })

@@ -26,7 +26,7 @@ for (const width of [1366, 375])
     await voted.getByRole('textbox', {name: 'ไม่เห็นชอบ', exact: true}).fill('1')
     await voted.locator('summary').first().click()
     await voted.getByRole('combobox', {name: 'นายปิติ ยินดี'}).selectOption('out')
-    await first.locator('[data-said]').getByText('เก็บร่างแล้ว').waitFor()
+    await first.locator('[data-said]').getByText('บันทึกร่างแล้ว').waitFor()
     t.deepEqual([await tooWide(first), await axe(first)], [[], []])
     await first.close()
 
@@ -58,7 +58,7 @@ test.serial('a form that was saved after a question leaves no draft in the brows
     await page.goto(`${secretary.url}${path}`)
     await page.getByLabel(label).first().fill(`${label} ร่างประกาศ พ.ศ. …`)
     if (path.endsWith('/vote')) await page.getByLabel('เหตุผลที่แก้ไข').fill('พิมพ์ผิด')
-    await submitTwice(/จะพิมพ์ว่า/)
+    await submitTwice(/จะระบุข้อความว่า/)
     t.deepEqual(await drafts(), [], path)
   }
 })

@@ -75,7 +75,7 @@ test.serial('arrows and Enter move, Space takes the suggestion, and a second tab
   await page.locator('[data-state="unsaved"]').first().waitFor({state: 'detached'})
   t.deepEqual(await Promise.all([0, 1, 2].map((at) => typedIn(page, at))), ['12323', `${suggested}1123`, '12123'])
   await other.keyboard.type('22222')
-  await other.getByText('อีกหน้าต่างไว้เป็น “1 2 3 2 3”').waitFor()
+  await other.getByText('เป็น “1 2 3 2 3” ไว้ในหน้าต่างอื่น').waitFor()
   await other.getByRole('button', {name: 'บันทึกคะแนน'}).click()
   await other.getByText('บันทึกคะแนนแล้ว').waitFor()
   t.deepEqual([await typedIn(other, 0), await typedIn(other, 2)], ['22222', '12123'])

@@ -52,7 +52,7 @@ test.serial('a year is scheduled by proposal, and mended after an illness', asyn
   await page.getByText('ไม่อยู่ปฏิบัติงานตั้งแต่ 10 พ.ย. 2570').waitFor()
   t.deepEqual(await faultsOn(page), [])
   await press(page, 'ใช้ข้อเสนอที่เลือก')
-  await page.getByText('จัดเวลาครบทุกเรื่องของปีนี้แล้ว').waitFor()
+  await page.getByText('จัดเวลาตรวจของปีนี้ครบทุกเรื่องแล้ว').waitFor()
   t.is(await page.locator('#mend').count(), 0)
   const changed = (await slots()).filter(({version}) => version > 1)
   t.like(changed, [{officialId: auditors[0], fromDay: '2027-11-01', toDay: '2027-11-09', personDays: 7}])
@@ -222,7 +222,7 @@ test.serial('a team is given the first days when all are free', async (t) => {
   await page.getByText('ช่วง 15–26 พ.ย. 2570').waitFor()
   t.deepEqual(await faultsOn(page), [])
   await page.locator('[name=toDay]').press('Enter')
-  await page.getByText('จัดเวลาครบทุกเรื่องของปีนี้แล้ว').waitFor()
+  await page.getByText('จัดเวลาตรวจของปีนี้ครบทุกเรื่องแล้ว').waitFor()
 })
 
 test.serial('60 audits of 12 auditors print on one A4, and no name runs into another', async (t) => {

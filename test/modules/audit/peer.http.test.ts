@@ -151,7 +151,7 @@ test('ended, the account sees the engagement no more; what it was stays on the p
   const {chief, auditor, peer, name, engagement} = await office(t)
   await name(peer)
   const [line] = (await read(chief, `${engagement}/team`)).peers
-  t.like(line, {name: 'ผู้ตรวจสอบจังหวัดนครพนม', state: {label: 'สอบทานอยู่', tone: 'good'}})
+  t.like(line, {name: 'ผู้ตรวจสอบจังหวัดนครพนม', state: {label: 'อยู่ระหว่างสอบทาน', tone: 'good'}})
   t.is((await chief.client.get(line.end)).status, 200)
   t.is((await auditor.client.post(line.end, {reason: 'x', version: '1'})).status, 403)
   t.is((await chief.client.post(line.end, {reason: '', version: '1'})).status, 422)

@@ -157,10 +157,7 @@ test('last year stands beside the scores, and what others found raises the sugge
       findings.change(tx, await findings.locked(tx, idIn(found), null), changes),
     )
   t.regex((await rowOf(chief, copy, 2572)).track, /ข้อตรวจพบของหน่วยงานตรวจสอบอื่นในเรื่องนี้ 1 ข้อ \(250,000 บาท\)$/)
-  t.regex(
-    (await rowOf(chief, well, 2572)).track,
-    /ข้อตรวจพบของหน่วยงานตรวจสอบอื่น รวมทุกเรื่องของหน่วยรับตรวจ 1 ข้อ \(250,000 บาท\)$/,
-  )
+  t.regex((await rowOf(chief, well, 2572)).track, /หน่วยรับตรวจนี้มีข้อตรวจพบของหน่วยงานตรวจสอบอื่นรวม 1 ข้อ \(250,000 บาท\)$/)
   t.deepEqual(await Promise.all([copy, well, land].map(suggested)), ['3 3 3 3 3', '3 3 2 3 3', '– 2 1 1 –'])
   t.like((await read(chief, `/audit/universe/${copy}`)).others, [{href: found, money: '250,000'}])
   t.regex((await chief.client.get(`/audit/universe/${copy}/risk`)).text, /250,000 บาท/)

@@ -132,7 +132,7 @@ test('a slot is moved, given to another, split and removed; who saw an older one
   t.regex(late.text, /คนวัน: 15/, 'what stands there is told beside what was typed')
   t.regex(late.text, /value="12"/)
   const wrong = await chief.client.post(`${path}/split`, {onDay: '1/12/2570', version: '2'})
-  t.regex(problemsOf(wrong.text), /โปรดระบุวันหลัง 1 ธ\.ค\. 2570/)
+  t.regex(problemsOf(wrong.text), /โปรดระบุวันที่ซึ่งอยู่หลังวันที่ 1 ธ\.ค\. 2570/)
   await send(t, chief, `${path}/split`, {onDay: '16/12/2570', version: '2'})
   t.deepEqual((await slotsShown(chief)).map(({days}) => days).sort(), ['7 คนวัน', '8 คนวัน'])
   await send(t, chief, `${path}/removal`, {version: '3'})

@@ -70,7 +70,7 @@ test('a secretary establishes a committee and names its members: an official, th
   const said = (await shown(secretary, path)).panels.flatMap(({model}) => model.lines)
   t.true(said.some((line) => line.outcome === 'breached' && /องค์ประกอบไม่ครบ/.test(line.said)))
   const html = await secretary.get(path)
-  t.regex(html.text, /ขาด 1 คน มี 1 คน/)
+  t.regex(html.text, /มี 1 คน ยังขาดอีก 1 คน/)
   t.regex(html.text, /มาตรา 19/)
   t.regex((await secretary.get('/committees')).text, /อ\.ก\.พ\.จังหวัดมุกดาหาร/)
   // the governor is its chair, and with the official he reads it as a member

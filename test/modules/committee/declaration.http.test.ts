@@ -13,7 +13,7 @@ test('a declared interest recuses the member at once, and he alone takes a mista
   t.is(await send(t, mali.client, `${secret}/declaration`, {ground: 'kin', note: 'เป็นหลาน'}), meeting)
   t.is((await mali.client.get(secret)).status, 404)
   t.false((await mali.client.get(meeting)).text.includes('เรื่องปกปิด'))
-  t.like((await secretary.getJson(secret)).json().concerned.recusals, [{name: mali.name, way: 'แจ้งเอง'}])
+  t.like((await secretary.getJson(secret)).json().concerned.recusals, [{name: mali.name, way: 'กรรมการแจ้งเอง'}])
   t.like((await panelOn(secretary, meeting, '_expected')).items, [{href: secret, number: '4.2'}])
   t.false((await piti.client.get(secret)).text.includes('เป็นหลาน'))
   t.is(await panelOn(piti.client, meeting, '_declarations'), undefined)

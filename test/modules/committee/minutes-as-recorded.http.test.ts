@@ -17,7 +17,10 @@ test('a lost motion and the decision are two texts, which the secretary sees as 
   t.regex((await secretary.post(vote, {...lost, text: decision})).text, /มีความหมายตรงกันข้าม/)
   const typed = {...lost, text: `ที่ประชุมพิจารณาแล้ว มีมติ${motion}`, instead: decision}
   t.regex((await secretary.post(vote, {...typed, for: '4', against: '2'})).text, /ผลคะแนนที่ระบุแสดงว่าข้อเสนอผ่าน/)
-  t.regex((await secretary.post(vote, {...assent, text: 'เห็นชอบร่างประกาศ พ.ศ. …', confirmed: 'none'})).text, /จะพิมพ์ว่า/)
+  t.regex(
+    (await secretary.post(vote, {...assent, text: 'เห็นชอบร่างประกาศ พ.ศ. …', confirmed: 'none'})).text,
+    /จะระบุข้อความว่า/,
+  )
   const printed = new RegExp(`ไม่เห็นชอบข้อเสนอต่อไปนี้: ${motion}[^]{1,200}และมีมติว่า ${decision}`)
   const asked = (await secretary.post(vote, {...typed, confirmed: 'none'})).text
   t.regex(asked, printed)

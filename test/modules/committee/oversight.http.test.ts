@@ -117,7 +117,7 @@ test('advice goes to the agency by letter, and its answer is recorded with its d
   const [letter] = (await member.getJson(project)).json().letters
   t.like(letter, {letter: 'มห 0017/46', edit: null, reply: null})
   t.like(letter.answer, {on: '2027-01-15', text: answer.answer})
-  t.regex((await member.get(project)).text, /คำตอบวันที่ 15 มกราคม พ\.ศ\. 2570/)
+  t.regex((await member.get(project)).text, /ได้รับคำตอบเมื่อวันที่ 15 มกราคม พ\.ศ\. 2570/)
   t.is((await secretary.getJson(plan)).json().items[0].badge, null)
   t.is((await member.post(`${project}/advice`, advice)).status, 403)
 })

@@ -102,7 +102,7 @@ test('a meeting without a quorum that took up nothing is recorded as failed', as
   const absent = members.slice(2).map(({id}) => row(id, {attendance: 'absent'}))
   t.is(await record(Object.assign(plain, ...absent, ...items.map((item) => row(item, {outcome: 'skipped'})))), meeting)
   t.regex((await read(meeting)).main.href, /recall=/)
-  t.regex((await read(`${meeting}/room`)).quorum.title, /ไม่ครบองค์ประชุมเมื่อเวลา 11:45 น\.: มา 2/)
+  t.regex((await read(`${meeting}/room`)).quorum.title, /ไม่ครบองค์ประชุมเมื่อเวลา 11:45 น\. โดยมีผู้มาประชุม 2 คน/)
 })
 
 test('a correction changes outcomes, the next agenda and sent minutes without reopening the meeting', async (t) => {

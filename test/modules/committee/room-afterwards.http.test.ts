@@ -8,7 +8,7 @@ test('after a meeting the room shows who came, from when to when, and the quorum
   await send(t, secretary, `${meeting}/opening`)
   await send(t, secretary, `${meeting}/ending`)
   const {quorum, members: shown} = (await secretary.getJson(`${meeting}/room`)).json()
-  t.regex(quorum.title, /^ครบองค์ประชุมเมื่อเวลา \d\d:\d\d น\.: มา 4 จากผู้มีสิทธิ 6 คน \(ต้องมีอย่างน้อย 3\)/)
+  t.regex(quorum.title, /^ครบองค์ประชุมเมื่อเวลา \d\d:\d\d น\. โดยมีผู้มาประชุม 4 คน จากผู้มีสิทธิ 6 คน \(ต้องมีอย่างน้อย 3 คน\)/)
   t.regex(quorum.text, new RegExp(`${members[0]?.name} เป็นประธาน`))
   t.deepEqual(
     shown.map(({badge}: Shown) => badge.label),
@@ -21,5 +21,5 @@ test('a meeting given up for want of a quorum still shows how many came', async 
   const {meeting, secretary} = await heldMeeting(t, {there: 2})
   await send(t, secretary, `${meeting}/failure`)
   const {quorum} = (await secretary.getJson(`${meeting}/room`)).json()
-  t.regex(quorum.title, /^ไม่ครบองค์ประชุมเมื่อเวลา .* มา 2 จากผู้มีสิทธิ 6 คน/)
+  t.regex(quorum.title, /^ไม่ครบองค์ประชุมเมื่อเวลา .* โดยมีผู้มาประชุม 2 คน จากผู้มีสิทธิ 6 คน/)
 })

@@ -38,7 +38,7 @@ test('a tie is decided by the casting vote, and whoever voted against says why',
   const votes = {way: 'show', for: '3', against: '3', text: 'เห็นชอบตามที่เสนอ'}
   const tied = await secretary.post(`${item}/resolution`, votes)
   t.is(tied.status, 422)
-  t.regex(problemsIn(tied.text), /ประธานต้องออกเสียงชี้ขาด/)
+  t.regex(problemsIn(tied.text), /ประธานจึงต้องออกเสียงชี้ขาด/)
   t.is((await secretary.post(`${item}/resolution`, {...votes, for: '4'})).status, 422, 'more votes than members')
   t.is((await secretary.post(`${item}/resolution`, {...votes, for: '2', casting: 'for'})).status, 422, 'no tie')
   await send(t, secretary, `${item}/resolution`, {...votes, casting: 'for'})

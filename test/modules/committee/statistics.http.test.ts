@@ -31,7 +31,7 @@ test('a year of a committee in figures: who came, what was dealt with, and wheth
   const queries = countQueries(deps)
   const {tables, lead} = (await secretary.getJson(path)).json()
   const asked = queries.count()
-  t.regex(lead, /พ\.ศ\. 2570 ประชุม 1 ครั้ง มีมติ 1 เรื่อง/)
+  t.regex(lead, /พ\.ศ\. 2570 มีการประชุม 1 ครั้ง และมีมติ 1 เรื่อง/)
   const rows = (at: number): Row[] => tables[at].rows
   const valuesOf = (row: Row | undefined) => row && [row.name, ...row.cells.map(({value, text}) => value ?? text)]
   t.deepEqual(valuesOf(rows(1)[1]), ['นายวีระ กล้าหาญ', 'รองประธาน', 1, 0, 0, 100], 'once, though he went and came back')

@@ -43,7 +43,7 @@ test('a reworded letter about a resolution is archived, and a blank in the resol
   const unfilled = 'มีมติให้ … ออกจากราชการ'
   t.regex(
     (await secretary.post(`${item}/resolution`, {way: 'assent', text: unfilled, confirmed: 'none'})).text,
-    /จะพิมพ์ว่า/,
+    /จะระบุข้อความว่า/,
   )
   await send(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบร่างประกาศ พ.ศ. ....'})
   const resolution = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()

@@ -132,7 +132,7 @@ test('a number confirmed from the text replaces the office’s own from its day,
 
   Object.assign(deps.clock, clockOn('2027-01-16'))
   const change = await confirm('text')
-  t.regex((await chief.get(change)).text, /ใช้แทนเป้าหมายที่สำนักงานกำหนด/)
+  t.regex((await chief.get(change)).text, /ใช้ตัวเลขนี้แทนเป้าหมายที่สำนักงานกำหนด/)
   await approve(change, chief)
   t.like(await model(days, chief), {value: '60', own: false, fixed: true})
   const {number} = await deadlines(deps, deps.db, {}, {days: {rule, name: 'days'}})

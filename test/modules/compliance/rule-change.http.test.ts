@@ -354,10 +354,10 @@ test('an earlier result keeps the citation of its day', async (t) => {
     .where('ruleId', '=', absence)
     .executeTakeFirstOrThrow()
   const page = async () => (await hr.get(`/compliance/results/${id}`)).text
-  t.notRegex(await page(), /ขณะนั้นอ้างอิง|ข้อใหม่/)
+  t.notRegex(await page(), /แหล่งอ้างอิงในขณะนั้น:|ข้อใหม่/)
   await refreshOfficeLaw(onDay(deps, '2027-02-01'))
   const {instrument, clause} = ruleOf(shipped, absence).citation
-  t.true((await page()).includes(`ขณะนั้นอ้างอิง ${instrument} ${clause}`))
+  t.true((await page()).includes(`แหล่งอ้างอิงในขณะนั้น: ${instrument} ${clause}`))
   t.regex(await page(), /ข้อใหม่/)
 })
 

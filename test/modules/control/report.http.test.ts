@@ -24,7 +24,7 @@ quick(test)(
     t.is((await pageOf(secretary, report)).lead, 'จังหวัดต้องส่งรายงานภายใน 29 ธ.ค. 2569')
     await reviewed()
     const listed = (await sectionOf(secretary, report, 'agencies')).entries
-    t.is(listed[0].badge.label, 'ร่าง · ช้า 10 วัน')
+    t.is(listed[0].badge.label, 'ร่าง · ล่าช้า 10 วัน')
     t.is(listed[2].name, agencyNames[0])
     t.is((await fill(secretary, `${report}/sending`, {letter: '1', sentOn: '10/12/2569'})).status, 409)
 

@@ -15,7 +15,7 @@ test('what was returned and what was paid in a tort case make one sum, on the bo
   const money =
     'เสียหาย 100,000 บาท · ต้องส่งคืน 100,000 บาท · ได้คืนแล้ว 50,000 บาท (เป็นเงินชดใช้ทางละเมิด 30,000 บาท) · ค้างส่งคืน 50,000 บาท'
   t.like(await onBoard(), {money, tort: {money: null}}, 'nobody has judged what is owed')
-  t.regex(await textOf(governor, `${finding}/tort`), /ส่งคืนแล้วโดยไม่ผ่านเรื่องนี้\s*20,000 บาท/)
+  t.regex(await textOf(governor, `${finding}/tort`), /ส่งคืนแล้วนอกเหนือจากการชดใช้ในเรื่องนี้\s*20,000 บาท/)
   await take('committee', {onDay: '10/11/2569'})
   await take('inquiry', {onDay: '1/12/2569'})
   await take('ruling', {onDay: '4/12/2569', outcome: 'liable', amount: '80,000', persons: 'ก'})
