@@ -65,7 +65,7 @@ test.serial(
     await official.goto('/')
     await follow(official, '/indicators')
     await fillIn(official, {name0: 'เบิกจ่ายงบประมาณตามเป้าหมาย', target0: 'ร้อยละ 95', weight0: '100'})
-    await take(head, 'ตกลงตัวชี้วัดกับผู้ที่ท่านประเมิน', name)
+    await take(head, 'ตกลงตัวชี้วัดกับผู้รับการประเมิน', name)
     await follow(head, '/indicators')
     await fillIn(head, {}, undefined, 'ตกลงตัวชี้วัด')
 

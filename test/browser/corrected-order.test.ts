@@ -24,7 +24,7 @@ test.serial('HR records a transfer as she types, and corrects it after it took e
   await follow(page, '/lines/new')
   await page.locator('#q').fill('ใจดี สมชาย')
   await page.locator('select[name=officialId] option', {hasText: 'สมชาย'}).waitFor({state: 'attached'})
-  await page.getByRole('combobox', {name: /ไปที่หน่วยงาน/}).fill('มุกดาหาร สำนักงาน\u0e40\u0e40รงงาน')
+  await page.getByRole('combobox', {name: /หน่วยงานใหม่/}).fill('มุกดาหาร สำนักงาน\u0e40\u0e40รงงาน')
   await page.getByRole('option', {name: 'สำนักงานแรงงานจังหวัดมุกดาหาร', exact: true}).click()
   await page.fill('[name=toDepartment]', 'กรมการจัดหางาน')
   await page.fill('[name=toSalary]', '62000')

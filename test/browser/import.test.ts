@@ -60,7 +60,7 @@ test.serial('a file that is too large is refused at its field before it is sent'
 test.serial('HR sends the workbook of the office, sees what it would do, and has it done', async (t) => {
   const page = await house().holding(cookie, {refusals: 'expected'})
   await page.goto('/personnel/officials')
-  await page.getByText('ยังไม่มีข้อมูลบุคลากรในหน่วยงานที่ท่านดูได้').waitFor()
+  await page.getByText('ยังไม่มีข้อมูลบุคลากรในหน่วยงานที่ท่านมีสิทธิ์เข้าถึง').waitFor()
   await page.goto('/personnel/imports')
   await page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click()
   await page.getByRole('link', {name: 'โปรดเลือกไฟล์'}).waitFor()

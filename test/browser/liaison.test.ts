@@ -23,7 +23,7 @@ test.serial('HR compares an export, takes one value over, and ticks the other wh
   await page.getByLabel('ไฟล์รายการ').setInputFiles({name: 'dpis.csv', mimeType: 'text/csv', buffer})
   await page.getByRole('button', {name: 'เทียบข้อมูล'}).click()
   for (const [field, right, text] of [
-    ['นามสกุล', 'ไฟล์ถูกต้อง:', 'แก้ทะเบียนประวัติแล้ว 1'],
+    ['นามสกุล', 'ไฟล์ถูกต้อง:', 'แก้ไขทะเบียนประวัติแล้ว 1'],
     ['เงินเดือน', 'ทะเบียนถูกต้อง:', 'ในระบบที่นำมาเทียบแล้ว 1'],
   ] as const) {
     await page.getByRole('checkbox', {name: field}).check()
@@ -32,7 +32,7 @@ test.serial('HR compares an export, takes one value over, and ticks the other wh
     await page.getByText(text).waitFor()
   }
   await page.goto('/')
-  await page.getByRole('link', {name: 'แก้ข้อมูลใน DPIS'}).click()
+  await page.getByRole('link', {name: 'แก้ไขข้อมูลใน DPIS'}).click()
   await page.getByRole('checkbox', {name: 'เงินเดือน'}).check()
   await page.getByRole('button', {name: 'ยืนยันว่าบันทึก'}).click()
   await page.getByText('ไม่มีรายการที่รอบันทึก').waitFor()

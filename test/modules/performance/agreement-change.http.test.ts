@@ -55,7 +55,7 @@ test('a framework changed in mid-period is shown, and takes effect when both sid
   t.is((await pageOf(hr, pagePath)).news, null)
   midYear(t, 'governor')
   deps.clock.today = () => '2027-05-03'
-  t.regex((await hr.client.get(pagePath)).text, /กรอบการประเมินเปลี่ยนตั้งแต่วันที่ 1 พฤษภาคม พ\.ศ\. 2570/)
+  t.regex((await hr.client.get(pagePath)).text, /กรอบการประเมินมีการเปลี่ยนแปลงตั้งแต่วันที่ 1 พฤษภาคม พ\.ศ\. 2570/)
   const version = async () => String((await office.pageVersion(pagePath)).version)
   await sent(t, hr.client, `${pagePath}/change`, {reason: 'กรอบการประเมินเปลี่ยน', version: await version()})
   const form = await pageOf(hr, `${pagePath}/terms`)

@@ -167,7 +167,7 @@ test('HR names another assessor, never the official himself nor one whom he asse
     const version = String((await hr.getJson(path)).json().form.version)
     return hr.post(path, {assessor, reason: 'หัวหน้ากลุ่มงานเป็นผู้มอบหมายงาน', version})
   }
-  t.regex((await assign(own, 'วีระ ขยันยิ่ง')).text, /ผู้ประเมินต้องไม่ใช่ผู้รับการประเมินเอง/)
+  t.regex((await assign(own, 'วีระ ขยันยิ่ง')).text, /ผู้ประเมินและผู้รับการประเมินต้องไม่เป็นบุคคลเดียวกัน/)
   t.regex((await assign(own, 'ไม่มี ผู้นี้')).text, /ไม่พบ “ไม่มี ผู้นี้”/)
   t.is((await assign(own, 'มานะ อดทน')).status, 303)
   t.is((await formOf(deps, official.id)).form.assessorId, colleague.id)
@@ -328,11 +328,11 @@ test('what waits stands on the page of each, and every page is valid HTML', asyn
   const {deps, hr, governor, head, official} = office
   const round = await openRound(t, office)
   const {address: path, share} = await formOf(deps, official.id)
-  t.regex((await head.client.get('/')).text, /ตกลงตัวชี้วัดกับผู้ที่ท่านประเมิน/)
+  t.regex((await head.client.get('/')).text, /ตกลงตัวชี้วัดกับผู้รับการประเมิน/)
   await sendNow(t, head.client, `${share()}/indicators`, {...indicators, agreed: 'yes'})
   t.regex((await official.client.get('/')).text, /ประเมินตนเอง/)
   t.regex((await head.client.get('/')).text, /ให้คะแนนการประเมิน/)
-  t.regex((await head.client.get('/appraisals/to-assess')).text, /รอท่านให้คะแนน ภายใน 10 เม\.ย\. 2570/)
+  t.regex((await head.client.get('/appraisals/to-assess')).text, /รอท่านให้คะแนนภายในวันที่ 10 เม\.ย\. 2570/)
   const plan = {need: 'การวิเคราะห์ข้อมูล', way: 'อบรม', period: 'พ.ค. 2570'}
   await send(t, official.client, `${path}/development`, {...plan, need: 'พิมพ์ผิด'})
   const needs = deps.db.selectFrom('appraisalDevelopment').select('id')

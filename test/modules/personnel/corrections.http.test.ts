@@ -74,7 +74,7 @@ test('a request for a correction that was refused by mistake waits again', async
     await hr.post(`${at}/reopening`, {reason: 'ตอบผิด', version: '1'}),
   ]) {
     t.is(status, 409)
-    t.regex(text, /ไม่มีคำตอบให้ถอน/)
+    t.regex(text, /ยังไม่มีการตอบคำขอนี้/)
   }
   t.is(await retype(hr, `${at}/answer`, {outcome: 'refused', answer: 'ไม่แก้'}), 303)
   t.is(await retype(owner, `${at}/reopening`), 403)

@@ -108,7 +108,7 @@ test('values that empty cells would delete are counted before anything is writte
   const emptied = await fileOf([person(1, {phone: null}), person(2, {phone: '-'}), person(3, {phone: null})])
   const sent = await send(hr, emptied)
   t.regex(sent.cleared.items[0].text, /2 แถวที่เว้นช่องโทรศัพท์ว่าง/)
-  t.regex(sent.apply.follows.join(), /ลบโทรศัพท์เดิมของ 2 คน/)
+  t.regex(sent.apply.follows.join(), /ลบโทรศัพท์เดิมของบุคลากร 2 คน/)
   t.like((await importOfficials(deps, caller, emptied, {dryRun: true})).warnings, [{column: 'โทรศัพท์'}])
 })
 

@@ -141,7 +141,7 @@ test('no order gives a level of another type than the official has, or a level t
   const order = (await hr.post('/personnel/orders', {...raise, kind: 'promote'})).location
   const add = (officialId: string, more = {}) =>
     hr.post(`${order}/lines`, {officialId, toPositionLevel: 'อาวุโส', ...confirmed, ...more})
-  t.regex((await add(official.id)).text, /ระดับ อาวุโส ไม่มีในประเภท วิชาการ/)
+  t.regex((await add(official.id)).text, /ประเภท วิชาการ ไม่มีระดับ อาวุโส/)
   t.regex((await add(employeeId, {toPositionType: 'ทั่วไป'})).text, /พนักงานราชการไม่มีประเภทตำแหน่งและระดับ/)
   const file = csv('เลขประจำตัวประชาชน,ชื่อและนามสกุล,ระดับใหม่', `${idOf(2)},,อาวุโส`)
   const {items} = await page((await hr.upload(`${order}/annexes`, {}, file)).location ?? '')

@@ -128,7 +128,7 @@ test('the file corrects a result that was scored on screen, and removes only an 
   t.not((await clerk.post(`${entry}/correction`, {...typed, version: '1'})).status, 303)
   await save(`${entry}/correction`, typed)
   t.like((await formOf(deps, official.id)).form, {score: 7500, state: 'told'})
-  t.regex((await official.client.get(address)).text, /แก้คะแนนรวมในแฟ้มประวัติ/)
+  t.regex((await official.client.get(address)).text, /แก้ไขคะแนนรวมในแฟ้มประวัติ/)
   t.is((await typeOver(hr, `${entry}/removal`, {reason: 'ผิดคน'})).status, 409)
   await save(`${(await entryOf(office, colleague.id)).path}/removal`, {reason: 'ผิดคน'})
   t.like((await formOf(deps, colleague.id)).form, {score: null, state: 'under-way'})

@@ -110,7 +110,7 @@ test('a merger is refused, with what to do, where the files cannot be one', asyn
     .execute()
   for (const [{id}, why] of [
     [withAccount, /บัญชีผู้ใช้: ทั้งสองแฟ้มมีรายการนี้/],
-    [await officialIn(deps, 3, treasury, {firstName: 'อื่น', birthDate: '6/3/2531'}), /ต่างกันทั้งชื่อและวันเกิด/],
+    [await officialIn(deps, 3, treasury, {firstName: 'อื่น', birthDate: '6/3/2531'}), /ชื่อและวันเกิดไม่ตรงกัน/],
     [await officialIn(deps, 4, treasury, {status: 'พ้นจากราชการ'}), /แฟ้มหนึ่งระบุว่าผู้นี้ย้ายออกหรือพ้นจากราชการแล้ว/],
     [await officialIn(deps, 5, treasury, {personnelType: 'พนักงานราชการ'}), /ประเภทบุคลากรของสองแฟ้มต่างกัน/],
     [auditor, /โปรดเลือกคงแฟ้มนั้นไว้แทน/],

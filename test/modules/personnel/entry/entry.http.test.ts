@@ -179,7 +179,7 @@ test('the list as of a day holds its filters as of that day, keeps its queries, 
   t.is((await list('knownOn=1/1/2560')).items.length, 0, 'the register did not know them')
   const page = await hr.get('/personnel/officials?asOf=1/11/2566')
   t.deepEqual(await htmlProblems(page.text), [])
-  t.true(page.text.includes('กลับมาดูวันนี้'))
+  t.true(page.text.includes('กลับไปดูข้อมูลปัจจุบัน'))
   t.is((await list('asOf=31/4/2566')).moment.form.open, true)
   t.true((await list('asOf=1/11/2566')).items.every(({href}: {href: string}) => href.endsWith('?asOf=2023-11-01')))
   t.true((await hr.get('/personnel/officials/export.csv?asOf=1/5/2565')).text.includes(official.firstName))

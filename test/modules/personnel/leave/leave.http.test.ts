@@ -137,7 +137,7 @@ test('a request that cannot be is refused at its field, and what was typed comes
     [{...flu, reason: ''}, 'reason', /./],
     [{...flu, from: '16/1/2570', to: '17/1/2570'}, 'to', /ไม่มีวันทำการ/],
     [{...flu, from: '10/1/2583', to: ''}, 'to', /ยังไม่มีตารางวันหยุด/],
-    [{kind: 'vacation', from: '30/9/2570', to: '1/10/2570'}, 'to', /แยกเป็นใบลา/],
+    [{kind: 'vacation', from: '30/9/2570', to: '1/10/2570'}, 'to', /แยกใบลา/],
     [{kind: 'paternity', from: '1/2/2570'}, 'birthOn', /./],
     [{kind: 'paternity', from: '1/2/2570', birthOn: '2/2/2570'}, 'birthOn', /ตั้งแต่วันที่คลอด/],
     [{kind: 'paternity', from: '1/2/2570', birthOn: '1/10/2569'}, 'to', /พ้น 90 วัน/],

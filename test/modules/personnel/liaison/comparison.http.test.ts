@@ -109,7 +109,7 @@ test('where ours is right it waits to be keyed there, and a second tab is told',
   t.is((await hr.post(at, {right: 'ours', all: 'yes', total: '2'})).status, 303)
   t.is((await hr.post(at, {right: 'theirs', ids})).status, 409)
   t.is((await file())?.version, 1)
-  t.regex((await hr.get('/')).text, /แก้ข้อมูลใน DPIS/)
+  t.regex((await hr.get('/')).text, /แก้ไขข้อมูลใน DPIS/)
   await hr.post(toKey, {ids: ids.slice(0, 1)})
   t.deepEqual(await shown(toKey), [['เงินเดือน', '25,470', '26,000']])
   await decide(`${toKey}?view=keyed`, {})
