@@ -25,7 +25,7 @@ test('a cut is in the register only once it is signed, with one number, and leav
   t.like(order, {signedByName: 'นายเกรียง เมืองมั่น', issuer: 'จังหวัดมุกดาหาร'})
   t.is((await page()).steps[0].letter, '1/2570')
   t.regex(await paper(), /1\/2570.*มาตรา 82 \(2\).*28,455 บาท เป็นเงินเดือนละ 1,130 บาท รวม 3,390 บาท.*ก.พ.ค. ภายใน 30 วัน/)
-  t.regex((await head.get(orderPath(order?.id ?? ''))).text, /1,130 บาท 3 เดือน รวม 3,390/)
+  t.regex((await head.get(orderPath(order?.id ?? ''))).text, /1,130 บาท เป็นเวลา 3 เดือน รวม 3,390/)
   t.like(await file(), {salary: 2_845_500, status: atWork})
   t.deepEqual(await notes(), ['ตัดเงินเดือน · ร้อยละ 4 เป็นเวลา 3 เดือน'])
   t.deepEqual(await nextSteps(), ['penalty-served', 'payer-told', 'reported-up'])
