@@ -182,7 +182,7 @@ test.serial(
     await link(chief, 'แผนการตรวจสอบประจำปีงบประมาณ 2571').click()
     await link(chief, 'แก้ไขแผนที่อนุมัติแล้ว').click()
     await box(chief, 'รายละเอียดการแก้ไขและเหตุผล').fill('เลื่อนงานไปไตรมาสสาม')
-    await button(chief, 'เริ่มฉบับแก้ไข').click()
+    await button(chief, 'สร้างฉบับแก้ไข').click()
     await chief.getByText('สร้างร่างฉบับแก้ไขแล้ว').waitFor()
     const plan = new URL(chief.url()).pathname
     await propose(chief)

@@ -33,7 +33,7 @@ test.serial('a year is scheduled by proposal, and mended after an illness', asyn
   await page.getByRole('checkbox', {name: 'ลูกหนี้เงินยืม'}).uncheck()
   await page.locator('.gantt-unticked').first().waitFor()
   await press(page, 'ใช้ข้อเสนอที่เลือก')
-  await page.getByText('ตามข้อเสนอแล้ว 8 งาน').waitFor()
+  await page.getByText('ตามข้อเสนอลงในปฏิทินแล้ว 8 งาน').waitFor()
   t.regex(await page.locator('#unplaced li').innerText(), /ลูกหนี้เงินยืม/)
   const before = await slots()
 

@@ -78,7 +78,7 @@ test('a year has one plan; what cannot be is told at its field, and what was typ
   const {chief, plan, agency} = await planned(t)
   const second = await chief.client.post('/audit/plans', {year})
   t.is(second.status, 422)
-  t.regex(second.text, /ปีงบประมาณ 2571 มีแผนแล้ว/)
+  t.regex(second.text, /มีแผนของปีงบประมาณ 2571 อยู่แล้ว/)
   const wrong = item({agency, auditors: ['x']}, {months: [], personDays: 'มาก', orderedBy: 'กระทรวง', objective: ''})
   const answer = await chief.client.post(`${plan}/items`, wrong)
   t.is(answer.status, 422)
@@ -92,7 +92,7 @@ test('a year has one plan; what cannot be is told at its field, and what was typ
   const basis = await chief.client.post('/audit/risk/basis', weights)
   t.is(basis.status, 422)
   const exact = await chief.client.post('/audit/risk/basis', {...weights, strategy: '0.20'})
-  t.regex(exact.text, /รวมกันต้องได้ 1\.00 ขณะนี้ได้ 1\.10/)
+  t.regex(exact.text, /รวมกันต้องได้ 1\.00 แต่ขณะนี้รวมได้ 1\.10/)
   t.is((await chief.client.post('/audit/risk/basis', {...weights, strategy: '0.20', knowledge: '0.20'})).status, 303)
   const used = await chief.client.post('/audit/risk/basis', {
     ...weights,

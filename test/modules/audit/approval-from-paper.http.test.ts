@@ -139,7 +139,7 @@ test('a long-term plan is recorded from paper, corrected, and withdrawn unless a
   t.like(await row(), {state: 'draft'})
   await recordOwn(`${plan}/from-paper`, approvedOnPaper)
   await send(t, chief, '/audit/plans', {year: '2571'})
-  t.regex(await refused((await mark(plan, 'อนุมัติ')).withdraw, {reason}, []), /อ้างอิงฉบับนี้/)
+  t.regex(await refused((await mark(plan, 'อนุมัติ')).withdraw, {reason}, []), /อ้างอิงแผนฉบับนี้/)
 })
 
 test('a signature that was recorded wrongly on a proposed plan is taken back, until the plan is published', async (t) => {

@@ -27,7 +27,7 @@ test('what a contact reports as put right waits for the head, and the auditors a
   t.like(await row(), {doneReportedOn: null, doneAwaitsHeadOn: '2027-01-15', percent: 50})
   const toVerify = async () => (await read(auditor, '/audit/findings?what=verification')).items.length
   t.is(await toVerify(), 0)
-  t.regex((await contact.client.get(agency)).text, /รอหัวหน้าหน่วยงานยืนยัน จึงยังไม่ได้ขอ/)
+  t.regex((await contact.client.get(agency)).text, /ยังไม่ได้ยืนยันว่าแก้ไขแล้วเสร็จ ระบบจึงยังไม่ได้แจ้ง/)
   t.notRegex((await contact.client.get(agency)).text, /ยืนยันว่าแก้ไขแล้วเสร็จ/)
   t.is((await read(head, '/audits')).findings[0].badge.label, 'รอหัวหน้ายืนยันผล')
   t.true((await head.client.get('/')).text.includes(tile))
@@ -64,7 +64,7 @@ test('the head returns a completion with a reason that his own people see and th
       t.is(status, 200, page)
       const text = all.replaceAll(/<option.*?<\/option>/g, '')
       t.false(text.includes(reason), page)
-      t.notRegex(text, /ส่งผลการแก้ไขกลับ|ส่งรายงานผลการแก้ไขกลับ|ส่งกลับรายงานผลการแก้ไข/, page)
+      t.notRegex(text, /ส่งผลการแก้ไขกลับ|ส่งรายงานผลการแก้ไขกลับ/, page)
     }
   t.is((await head.client.get(way)).status, 409)
   await send(t, contact, `${agency}/progress`, done)

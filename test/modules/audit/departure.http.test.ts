@@ -48,7 +48,7 @@ test('days after an ordered transfer are neither scheduled nor capacity, until t
   const order = await transfer('15/11/2570')
   t.like(await rowOf(other), {taken: 10, months: {1: {working: 10, left: 0}, 2: {working: 0, left: 0}}})
   t.like((await read(chief, scheduleYear)).unplaced, [{left: 20}])
-  t.regex(await textOf(chief, scheduleYear), /มีวันตรวจที่อยู่หลังวันที่ผู้ตรวจสอบพ้นจากหน่วย/)
+  t.regex(await textOf(chief, scheduleYear), /มีกำหนดการตรวจหลังวันที่ผู้ตรวจสอบพ้นจากหน่วย/)
   t.notRegex(await textOf(chief, `${engagement}/programme/print`), /นายสอง/)
   const december = {fromDay: '13/12/2570', toDay: '17/12/2570', personDays: '5'}
   t.regex(
@@ -81,7 +81,7 @@ test('a proposal gives the days of somebody who retires to others', async (t) =>
   await send(t, chief, proposalYear, accepting(await read(chief, proposalYear)))
   t.like(await rowOf(other), {taken: 10})
   t.deepEqual((await read(chief, scheduleYear)).unplaced, [])
-  t.notRegex(await textOf(chief, scheduleYear), /มีวันตรวจที่อยู่หลัง/)
+  t.notRegex(await textOf(chief, scheduleYear), /มีกำหนดการตรวจหลัง/)
 })
 
 test('the work of somebody who has left waits for the head of the unit, until it is handed over', async (t) => {

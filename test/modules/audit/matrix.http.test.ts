@@ -124,7 +124,7 @@ test('who wrote a row does not approve the programme; a peer does, and learns no
   await send(t, aide, `${base}/submission`)
   t.not((await head.client.get(`${base}/review`)).status, 200)
   const peer = await peerOf(deps, head.client, engagement)
-  t.regex((await read(peer, `${base}/review`)).lead, /ตารางความเสี่ยงและการควบคุม 1 ข้อ/)
+  t.regex((await read(peer, `${base}/review`)).lead, /ตารางความเสี่ยงและการควบคุมทั้ง 1 ข้อ/)
   await fill(t, peer, `${base}/review`, {note: ''})
   await bring(inFieldwork)
   await fill(t, aide, `${one}/findings/new`, {title: 'เรื่องลับ', severity: 'สูง'})

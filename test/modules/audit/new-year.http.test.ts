@@ -120,7 +120,7 @@ test('in October the decisions amend the approved plan, take over a typed twin, 
   const {deps, chief, first, second, third, approve, unopened} = office
   const next = await send(t, chief, '/audit/plans', {year: '2572'})
   await send(t, chief, `${next}/items`, item(office, {what: 'ตรวจถนน', personDays: '7'}))
-  t.regex(await textOf(chief, `${next}/proposal`), /3 เรื่องยังไม่ได้ยกมาหรือยกเลิก/)
+  t.regex(await textOf(chief, `${next}/proposal`), /3 เรื่องที่ยังไม่ได้พิจารณาว่าจะยกมาหรือยกเลิก/)
   await approve(next)
   deps.clock.today = () => '2028-10-05'
   await submit(t, chief, carryOver, as('open', first, second, third))
@@ -203,7 +203,7 @@ test('carried work from outside the plan that is cancelled later gets no twin', 
   deps.clock.today = () => '2028-10-01'
   t.deepEqual(await office.unopened(2572), [third])
   t.is((await chief.client.post(`/audit/engagements/planned/${idIn(ordered)}`, {})).status, 409)
-  t.regex(await textOf(chief, next), /โปรดแก้ไขข้อเสนอของงานนั้น/)
+  t.regex(await textOf(chief, next), /โปรดแก้ไขข้อเสนอของงานดังกล่าว/)
   for (const year of ['2571', '2572']) {
     const {figures} = await read(chief, await send(t, chief, '/audit/annual-reports', {year}))
     t.like(figures.audits.at(-1), {outcome: 'cancelled', fate: undefined})

@@ -25,7 +25,7 @@ test('an audit goes on with that of the thing its own was copied from, in whatev
   await add(next, {what: 'ตรวจจัดซื้อจัดจ้าง', auditableId: copies.get('โครงการขุดบ่อบาดาล') ?? ''})
   t.deepEqual(await lines(), [
     ['ตรวจจัดซื้อจัดจ้าง', 'ตรวจต่อเนื่อง', 'ปีก่อน: ตรวจบ่อบาดาล'],
-    ['ตรวจจัดซื้อจัดจ้าง', 'ไม่อยู่ในปีนี้', null],
+    ['ตรวจจัดซื้อจัดจ้าง', 'ไม่อยู่ในแผนปีนี้', null],
   ])
   await add(next, {what: 'ติดตามถนน', auditableId: copies.get('โครงการปรับปรุงถนน') ?? ''})
   t.deepEqual((await lines())[1], ['ติดตามถนน', 'ตรวจต่อเนื่อง', 'ปีก่อน: ตรวจจัดซื้อจัดจ้าง'])

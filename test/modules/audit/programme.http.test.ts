@@ -32,7 +32,7 @@ test('a programme is written, ordered, left undone in part, and what papers rest
   const [first, second] = await items(aide, base)
   t.like(first, {subject: 'การจัดซื้อจัดจ้าง', progress: {label: 'ยังไม่เริ่ม'}})
   t.regex(first?.who ?? '', /ปิติ/)
-  t.is(second?.progress.label, 'เลยกำหนด')
+  t.is(second?.progress.label, 'เกินกำหนด')
   t.regex((await aide.client.get(base)).text, /aria-label="เลื่อน “การจัดซื้อจัดจ้าง” ลง"[\s\S]*aria-label="เลื่อน “เงินยืม” ขึ้น"/)
   await send(t, aide, `${base}/procedures/${second?.id}/position`, {to: 'up'})
   t.deepEqual(

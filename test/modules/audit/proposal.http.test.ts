@@ -61,7 +61,7 @@ test('kin and a declared interest keep auditors from an item that has no engagem
   await send(t, chief, `/audit/auditors/${chief.caller.actor.officialId}/kin`, relativeAt(agency))
   const [item] = (await read(chief, proposalYear)).items
   t.deepEqual(peopleOf(item), [other ?? ''])
-  t.regex(item.reasons.join(), /ไม่จัดให้ นายหนึ่ง ใจดี: มีเหตุส่วนบุคคล/)
+  t.regex(item.reasons.join(), /ไม่จัดงานนี้ให้ นายหนึ่ง ใจดี: มีเหตุส่วนบุคคล/)
   await send(t, auditor, `/integrity/interests/officials/${other}/new`, {
     party: 'ร้านใจดี',
     nature: 'contract',

@@ -108,7 +108,7 @@ test('what is settled from a later year holds from then on, for its scores, leve
   t.is((await auditor.client.post(`${road}/risk`, scores('5'))).status, 422)
   const used = await chief.client.post(`${risk}/basis`, basis('2573', {scale: '3', highFrom: '2.30'}))
   t.is(used.status, 422)
-  t.regex(problemsOf(used.text), /ให้คะแนนตามเกณฑ์เดิมแล้ว/)
+  t.regex(problemsOf(used.text), /มีการให้คะแนน.*ตามเกณฑ์เดิมแล้ว/)
   t.is((await auditor.client.post(`${risk}/basis`, basis('2580'))).status, 403)
   t.regex((await chief.client.get(`${risk}?year=2573`)).text, /1–5/)
 })

@@ -66,7 +66,7 @@ test('a workbook is shown row by row before it takes effect: new, there already,
   t.is(total, 6)
   t.is(apply.label, 'นำเข้า 1 เรื่อง')
   const found = outcomes(items)
-  t.deepEqual(found.slice(0, 3), [['มีอยู่แล้ว'], ['ใหม่'], ['รับไม่ได้', 'ชื่อโครงการ/กิจกรรม: ซ้ำกับแถวก่อนหน้าในไฟล์เดียวกัน']])
+  t.deepEqual(found.slice(0, 3), [['มีอยู่แล้ว'], ['ใหม่'], ['ไม่รับ', 'ชื่อโครงการ/กิจกรรม: ซ้ำกับแถวก่อนหน้าในไฟล์เดียวกัน']])
   const columns = found.slice(3).map(([, ...problems]) => problems.map((problem) => problem?.split(':')[0]).sort())
   t.deepEqual(columns, [
     ['ข้อตรวจพบค้าง', 'งบประมาณ (บาท)', 'ชื่อโครงการ/กิจกรรม', 'ตรวจครั้งล่าสุด', 'ประเภท', 'หน่วยรับตรวจ', 'แหล่งเงิน'],

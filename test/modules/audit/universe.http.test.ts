@@ -163,7 +163,7 @@ test('over the pages every thing comes once, in the order of agencies and names'
     t.true(agency < 0 || (agency === 0 && thai.compare(before.name, item.name) <= 0), `${before.name} | ${item.name}`)
   }
   const html = await chief.client.get(`${list}?year=2571`)
-  t.regex(html.text, /ปีงบประมาณ 2571 มี 120 เรื่อง/)
+  t.regex(html.text, /ปีงบประมาณ 2571 มีเรื่องที่ตรวจสอบได้ 120 เรื่อง/)
   t.regex(html.text, /after&#x3D;[^"]*" rel="next"/)
 })
 

@@ -121,7 +121,7 @@ test('everything wrong with a paper is told at once at its fields, and a referen
   t.regex(wrong.text, /ตรวจใบสำคัญ 25 ฉบับ/, 'what was typed stays')
   const twice = await auditor.client.post(papers, {...written, reference: ' a - 01 '})
   t.is(twice.status, 422, 'A-1 in other letters')
-  t.regex(twice.text, /มีกระดาษทำการใช้เลขอ้างอิงนี้แล้ว/)
+  t.regex(twice.text, /มีกระดาษทำการอื่นที่ใช้เลขอ้างอิงนี้แล้ว/)
   t.is((await auditor.client.getJson(`${papers}/new`)).json().form.fields.reference.value, 'A-2')
 })
 

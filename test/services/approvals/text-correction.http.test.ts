@@ -110,7 +110,7 @@ test('a long-term plan from paper is corrected until an annual plan cites it', a
   await compared(client, await correct(chief, plan, /items.*edit$/, {what: 'พัสดุ'}))
   t.regex((await chief.client.get(`${plan}/print`)).text, /ตามความเสี่ยง.*พัสดุ/s)
   await send(t, chief, '/audit/plans', {year: '2571'})
-  t.regex((await chief.client.post(`${plan}/correction/items/new`, {...audit, correctionReason})).text, /อ้างอิงฉบับนี้/)
+  t.regex((await chief.client.post(`${plan}/correction/items/new`, {...audit, correctionReason})).text, /อ้างอิงแผน/)
 })
 
 const signature = {doneOn: '15/10/2569', signer: 'นายลงนาม ด้วยปากกา'}

@@ -65,7 +65,7 @@ test('rows are ranked by open tests, then by amount, and one becomes a finding w
   t.is(await ranked(), '3:3 1:2 2:2 5:1 6:1 4:1')
   await explain((await page(ranking)).items[1].explain)
   t.is(await ranked(), '3:2 5:1 2:1 6:1 4:1')
-  t.regex(await textOf(auditor, `${ranking}?after=x`), /รายการที่ยังไม่มีผล.*ไม่นับ 2 รายการที่อธิบายแล้ว/)
+  t.regex(await textOf(auditor, `${ranking}?after=x`), /รายการที่ยังไม่มีผล.*ไม่นับรายการที่อธิบายแล้ว 2 รายการ/)
   t.like(await sheetOf(ranking), {length: 5, 0: {เลขที่เอกสาร: 'PV-3', จำนวนการทดสอบที่พบข้อบ่งชี้: 2, จำนวนเงินเป็นเลขกลม: 1}})
   const statuses = await Array.fromAsync(
     ['3', '3', '1', '99', 'x'],
@@ -91,7 +91,7 @@ test('an explanation survives other parameters, unless its group gains a row', a
   for (const days of ['7', '10', '1']) t.is((await within(days)).explained, 1, days)
   const grown = await within('30')
   t.is(grown.explained, 0)
-  t.regex(grown.hits[0].said.join(), /มีแถวเพิ่มจากที่เคยอธิบาย/)
+  t.regex(grown.hits[0].said.join(), /มีแถวเพิ่มขึ้นหลังจากบันทึกคำอธิบาย/)
   await explain(grown.hits[0].explain.href)
   t.is((await within('31')).explained, 1)
 })

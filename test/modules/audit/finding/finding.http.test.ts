@@ -89,7 +89,7 @@ test('a serious finding starts the clock; the governor is told by letter within 
   const made = await add({severity: 'ร้ายแรง'})
   t.is((await rowOf(made)).seriousNotedOn, '2027-01-15')
   const page = await read(auditor, made)
-  t.regex(page.urgent.text, /18 มกราคม พ.ศ. 2570 เหลือ 3 วัน/)
+  t.regex(page.urgent.text, /18 มกราคม พ.ศ. 2570 เหลือเวลาอีก 3 วัน/)
   t.regex(JSON.stringify(await read(chief, '/')), /\/audit\/findings\/urgent/)
   t.notRegex(JSON.stringify(await read(auditor, '/')), /findings\/urgent/, "it is the head's to tell")
   t.is((await read(governor, '/audit/findings/urgent')).items.length, 1)

@@ -142,7 +142,7 @@ test('an amendment is complete, changes something and waits alone; a dropped one
   const id = await office.issued()
   const form = `/audit/findings/${id}/editions/amendment`
   const typed = {...finding(agency), reason: 'เหตุที่พิมพ์', answerDays: '15', version: await office.version(id)}
-  t.regex(problemsOf((await auditor.client.post(form, typed)).text), /ยังไม่มีส่วนใดต่าง/)
+  t.regex(problemsOf((await auditor.client.post(form, typed)).text), /เนื้อหายังไม่ต่าง/)
   const bad = await auditor.client.post(form, {...typed, cause: '', dueOn: '31/2/2570', answerDays: '0'})
   t.is(
     problemsOf(bad.text)
