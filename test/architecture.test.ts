@@ -241,6 +241,11 @@ test('no file is longer than 400 lines', (t) => {
   t.is(list(long.map(({path}) => path)), '')
 })
 
+test('no timestamp is cut into a date, which would give the previous day before 07:00 in Thailand', (t) => {
+  const wrong = sources.filter(({text}) => /At\)?\??\.slice\(0, 10\)|_at, 1, 10\)/.test(text))
+  t.is(list(wrong.map(({path}) => path)), '', 'use `bangkokDay` or `sqlBangkokDay`')
+})
+
 test('each declaration has a line of its own', (t) => {
   const packed = sources.filter(({text}) =>
     /\b(const|let) \[[^.\n]*\] = \[(?!.*\.\.\.).*\]( as const|\.map\(.*)?$/m.test(text),

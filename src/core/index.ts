@@ -31,6 +31,7 @@ export {
   lockRow,
   matches,
   openDatabase,
+  sqlBangkokDay,
   upsert,
 } from './db/dialect.ts'
 export {indexedAfterwards} from './db/indexes.ts'

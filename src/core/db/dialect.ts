@@ -179,3 +179,9 @@ export const joinedInOrder = <Q extends {modifyFront(modifier: Expression<unknow
 
 /** Returns the placeholder for a value in a union with an ASCII column, where MySQL refuses another character set. */
 export const asciiParameter = (db: Reader): string => (isServer(db) ? 'convert(? using ascii)' : '?')
+
+/** The date in Thailand at a stored UTC timestamp. This is `bangkokDay` as an SQL expression. */
+export const sqlBangkokDay = (db: Reader, instant: Expression<string | null>) =>
+  isServer(db)
+    ? sql<string>`date_format(replace(left(${instant}, 19), 'T', ' ') + interval 7 hour, '%Y-%m-%d')`
+    : sql<string>`date(${instant}, '+7 hours')`

@@ -4,6 +4,7 @@ import type {Rule, RuleSubject} from '#core/rules'
 import {type Catalogue, loadCatalogue} from '#core/rules/engine'
 import {cacheFor} from '#lib'
 import type {Day} from '#thai'
+import {bangkokDay} from '#thai'
 import {applyChanges, type OfficeCatalogue} from './change/apply.ts'
 import {type Applied, withChange} from './change/office-law.ts'
 import {ruleSubjectsOf} from './rule-subject.ts'
@@ -38,8 +39,8 @@ export function catalogueOf(deps: LawDeps): OfficeCatalogue {
 
 /** What a rule cited on an earlier day. A change that came later does not count, even if it or its signature is dated back. */
 export function citationOn(deps: LawDeps, ruleId: string, day: Day): Rule['citation'] | undefined {
-  const wasThere = ({kind, approvedOn, recordedAt = ''}: Applied) =>
-    kind === 'add' || ((approvedOn ?? '') <= day && recordedAt.slice(0, 10) <= day)
+  const wasThere = ({kind, approvedOn, recordedAt}: Applied) =>
+    kind === 'add' || ((approvedOn ?? '') <= day && (!recordedAt || bangkokDay(recordedAt) <= day))
   const changes = deps.officeLaw.changes.filter((change) => change.ruleId === ruleId && wasThere(change))
   const shipped = shippedCatalogue(deps)
   return (changes.length === 0 ? shipped : applyChanges(shipped, changes, day)).rules.get(ruleId)?.citation

@@ -1,6 +1,6 @@
 // Superiors and owners of indicators have no role that ends, and finished records keep their names. So their access
 // ends by what the register says of them.
-import {type Abilities, cachedQuery, type Reader, type Ties, type TiesOf} from '#core'
+import {type Abilities, cachedQuery, type Reader, sqlBangkokDay, type Ties, type TiesOf} from '#core'
 import {idsOf} from '#lib'
 import {isOutOn, movingDay, movingDays, readTimeline} from '#modules/personnel'
 import type {Day} from '#thai'
@@ -34,13 +34,21 @@ const recordsLeftBehind = cachedQuery((db: Reader, {officialId, day}: Whose) =>
         is.or({reviewerId: officialId, upperId: officialId}).and('state', 'not in', ['scored', 'forwarded']),
       ),
     )
-    .where(({ref}) => movingDay(officialId, ref('appraisal.scoredAt'), ref('appraisal.unitId')), '<=', day)
+    .where(
+      ({ref}) => movingDay(officialId, sqlBangkokDay(db, ref('appraisal.scoredAt')), ref('appraisal.unitId')),
+      '<=',
+      day,
+    )
     .unionAll(
       db
         .selectFrom('appraisalShare as share')
         .select('id')
         .where('assessorId', '=', officialId)
-        .where(({ref}) => movingDay(officialId, ref('share.scoredAt'), ref('share.unitId')), '<=', day),
+        .where(
+          ({ref}) => movingDay(officialId, sqlBangkokDay(db, ref('share.scoredAt')), ref('share.unitId')),
+          '<=',
+          day,
+        ),
     )
     .unionAll(
       db
@@ -48,7 +56,11 @@ const recordsLeftBehind = cachedQuery((db: Reader, {officialId, day}: Whose) =>
         .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
         .select('indicator.id')
         .where('ownerOfficialId', '=', officialId)
-        .where(({ref}) => movingDay(officialId, ref('indicator.recordedAt'), ref('agreement.unitId')), '<=', day),
+        .where(
+          ({ref}) => movingDay(officialId, sqlBangkokDay(db, ref('indicator.recordedAt')), ref('agreement.unitId')),
+          '<=',
+          day,
+        ),
     ),
 )
 

@@ -1,8 +1,10 @@
 // Settings are rows that are only ever added. Of those in force on a day, the latest counts.
+
 import {type SelectQueryBuilder, sql} from 'kysely'
 import {cachedQuery, type Reader, type Writer} from '#core'
 import {conflict} from '#lib'
 import type {Day} from '#thai'
+import {bangkokDay, isDay} from '#thai'
 import {knownSettings, type SettingKey, type SettingValue} from './setting.ts'
 import type {SettingTable} from './tables.ts'
 
@@ -89,5 +91,5 @@ export async function firstDaysIn<DB, Table extends keyof DB>(
     .limit(most)
     .$castTo<{day: Day}>()
     .execute()
-  return found.map(({day}) => day.slice(0, 10))
+  return found.map(({day}) => (isDay(day) ? day : bangkokDay(day)))
 }

@@ -1,11 +1,15 @@
 // When a duty is over although nobody has ended it. Abilities ask this each day; the nightly job then ends the duty.
+
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Reader} from '#core'
+import {sqlBangkokDay} from '#core'
 import {leftService, movingDay} from '#modules/personnel'
 import {holders} from '#services/accounts'
 import type {Day} from '#thai'
 
 export const ofHr = ['hr-head', 'hr-officer'] as const
+
+const assignedOn = (db: Reader) => sqlBangkokDay(db, sql.ref('docketDuty.recordedAt'))
 
 /**
  * Rows of `docket_duty`: past their last day, of one who has left the service or his office, or of an officer whose HR
@@ -15,9 +19,9 @@ export const isOver = (db: Reader, day: Day): Expression<SqlBool> =>
   sql`(coalesce(docket_duty.until_on, ${day}) < ${day}
     or exists (select 1 from official where official.id = docket_duty.official_id and official.status = ${leftService})
     or (docket_duty.duty <> 'investigator'
-      and coalesce(${movingDay(sql.ref<string>('docketDuty.officialId'), sql.ref<string>('docketDuty.recordedAt'))} <= ${day}, 0))
+      and coalesce(${movingDay(sql.ref<string>('docketDuty.officialId'), assignedOn(db))} <= ${day}, 0))
     or (docket_duty.duty = 'officer'
       and exists (select 1 from role_grant as ran_out where ran_out.account_id = docket_duty.account_id
         and ran_out.role in (${sql.join(ofHr)}) and ran_out.revoked_at is null and ran_out.to_day < ${day}
-        and ran_out.to_day >= substr(docket_duty.recorded_at, 1, 10))
+        and ran_out.to_day >= ${assignedOn(db)})
       and docket_duty.account_id not in ${holders(db, ofHr, day)}))`

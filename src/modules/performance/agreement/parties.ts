@@ -5,7 +5,7 @@ import {type Deps, type Office, type Reader, rowById} from '#core'
 import {idsOf, type Problem} from '#lib'
 import {type Directory, departureDay, directoryOn, goneBy, officialsCalled, timelines} from '#modules/personnel'
 import {officeNames, penHolders, postOf, type RouteTemplate, signatureLines} from '#services/approvals'
-import {type Day, fiscalYearEnd, fiscalYearStart, isSameName} from '#thai'
+import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart, isSameName} from '#thai'
 import {frameworkOf} from '../framework/framework.ts'
 import type {AgreementTable} from '../tables.ts'
 import {agreementMatter, type Side} from './agreement.ts'
@@ -108,12 +108,12 @@ export function partyFinder(deps: Deps, db: Reader) {
   async function hasLeft(row: AgreementTable, party: Party, day: Day): Promise<boolean> {
     const name = row[`${party}Name`]
     if (name === '' || officesOf(row, party).length === 0 || (await namedHolder(row, party, [day]))) return false
-    const earlier = [row.recordedAt.slice(0, 10), fiscalYearEnd(row.fiscalYear - 1)].filter((each) => each < day)
+    const earlier = [bangkokDay(row.recordedAt), fiscalYearEnd(row.fiscalYear - 1)].filter((each) => each < day)
     if (await namedHolder(row, party, earlier)) return true
     const unit = await rowById(db, 'unit', row.unitId)
     const ids = idsOf((await officialsCalled(db, unit?.provinceId ?? null, [name])).get(name) ?? [])
     const timelineOf = await timelines(db, ids, 'expected')
-    const days = ids.map((id) => departureDay(timelineOf(id), {since: row.recordedAt, awayFrom: unit}))
+    const days = ids.map((id) => departureDay(timelineOf(id), {since: bangkokDay(row.recordedAt), awayFrom: unit}))
     return days.length > 0 && days.every((each) => each !== null && each <= day)
   }
 

@@ -1,9 +1,10 @@
 // The page of an import: what it would do or did, what prevents it, and what can be done with it.
+
 import {type Ability, can, canSome, type Translate} from '#core'
 import {type Message, newId} from '#lib'
 import type {CellProblem, Remark} from '#lib/tables'
 import {isUnderWay, type JobProgress} from '#services/jobs'
-import {daysBetween, formatInstant, type Lang} from '#thai'
+import {bangkokDay, daysBetween, formatInstant, type Lang} from '#thai'
 import {fact, formModel, pageHead} from '#web'
 import {ordersPath} from '../order/order.ts'
 import {type ImportState, type ImportVerb, importPath, importsPath, mayIn} from './import.ts'
@@ -191,7 +192,7 @@ function actionsOf({row, ability, tooMany, unanswered, t}: ImportSeen, underWay:
   const may = (verb: ImportVerb) => !underWay && mayIn(verb, row.state) && can(ability, verb, 'Import', row)
   const form = () => formModel({fields: [], submission: newId(), version}, {}, [], t)
   const at = (noun: string) => `${importPath(row.id)}/${noun}`
-  const days = Math.max(0, daysBetween((row.readAt ?? row.uploadedAt).slice(0, 10), row.expiresAt.slice(0, 10)))
+  const days = Math.max(0, daysBetween(bangkokDay(row.readAt ?? row.uploadedAt), bangkokDay(row.expiresAt)))
   const effect = (verb: 'apply' | 'reverse') => [
     ...(created > 0 ? [t(`import.${verb}.created`, {count: created})] : []),
     ...(changed > 0 ? [t(`import.${verb}.changed`, {count: changed})] : []),

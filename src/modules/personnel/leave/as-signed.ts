@@ -2,7 +2,7 @@
 
 import type {Deps, Reader} from '#core'
 import {likelySigner, officeNames, penHolders, signatureLines, signerPostLines} from '#services/approvals'
-import {type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, isSameName} from '#thai'
+import {bangkokDay, type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, isSameName} from '#thai'
 import {directoryOn} from '../unit/unit-directory.ts'
 import {approverTitle, officeOver} from './approver.ts'
 import {isRecorded, limitOf, taken, vacationOf} from './balance.ts'
@@ -98,6 +98,6 @@ export async function printedForm(deps: FormDeps, person: Person, row: LeaveTabl
   if (row.asSigned) return JSON.parse(row.asSigned)
   // earlier releases froze nothing, but it is known which forms came later
   const wasThere = ({recordedAt}: LeaveTable) =>
-    !row.decidedOn || recordedAt <= row.recordedAt || recordedAt.slice(0, 10) <= row.decidedOn
+    !row.decidedOn || recordedAt <= row.recordedAt || bangkokDay(recordedAt) <= row.decidedOn
   return contentOf(deps, withLeaves(person, wasThere), row)
 }

@@ -1,7 +1,7 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {type CompletedEngagement, completedEngagements, engagementPath, engagementsById} from '#modules/audit'
-import {addYears, fiscalYearEnd, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
+import {addYears, bangkokDay, fiscalYearEnd, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
 import {type Ctx, fact, field, formGroup, type PageReader, pageHead, type Routes, readerOf, show} from '#web'
 import {assessmentSubject, assessmentsPath, isCompleted} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
@@ -95,7 +95,7 @@ function factsOf(sample: EngagementSampleTable, lang: PageReader['lang'], t: Tra
     fact(t('assessor.sample.fact.population'), sample.populationHash.slice(0, 16), {
       note: t('assessor.sample.fact.hashNote'),
     }),
-    fact(t('assessor.sample.fact.drawn'), day(sample.recordedAt.slice(0, 10)), {note: sample.recordedByName}),
+    fact(t('assessor.sample.fact.drawn'), day(bangkokDay(sample.recordedAt)), {note: sample.recordedByName}),
     ...(sample.reason === null ? [] : [fact(t('assessor.sample.fact.reason'), sample.reason)]),
   ]
 }

@@ -9,6 +9,7 @@ import {
   missingLines,
   ownDuty,
 } from '#services/approvals'
+import {bangkokDay} from '#thai'
 import {throughDeputy, toGovernor} from '../../approval.ts'
 import {memorandum} from '../../memorandum.ts'
 import {auditUnitNames} from '../../planning/auditor/auditor.store.ts'
@@ -91,6 +92,6 @@ async function reportTitle(db: Reader, engagement: EngagementRow): Promise<strin
 }
 
 async function liveBody(db: Reader, engagement: EngagementRow, report: Awaited<ReturnType<typeof reportsOf>>[0]) {
-  const file = await readEngagementFile(db, engagement, engagement.startedOn ?? engagement.recordedAt.slice(0, 10))
+  const file = await readEngagementFile(db, engagement, engagement.startedOn ?? bangkokDay(engagement.recordedAt))
   return reportBody(db, file, {...report, disclosure: disclosureOf(file)}, null)
 }
