@@ -195,7 +195,7 @@ test.serial(
     await box(office, 'วันที่ลงนามบนกระดาษ').fill('15 ม.ค. 2570')
     await answer(office, 'อนุมัติ').check()
     await button(office, 'บันทึกผล').click()
-    await office.getByText('บันทึกผลจากกระดาษแล้ว').waitFor()
+    await office.getByText('บันทึกผลการพิจารณาตามเอกสารที่ลงนามแล้ว').waitFor()
     await link(office, 'แนบภาพสแกน').click()
     await office
       .locator('input[type=file]')
