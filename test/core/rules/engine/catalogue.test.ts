@@ -177,7 +177,7 @@ test(
   'a setting that is no number of the rule',
   refused,
   () => withVersion({settings: ['days', 'weeks']}),
-  `${file}: versions[0].settings[1]: weeks is not a number in parameters. Correct the name.`,
+  `${file}: versions[0].settings[1]: weeks is not one of the numbers defined in "parameters". Correct the name.`,
 )
 test(
   'a recalled number the office could not change',
