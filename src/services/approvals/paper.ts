@@ -14,6 +14,7 @@ import type {
 } from '#services/documents'
 import type {Stake, Typing} from '#services/from-paper'
 import {type Day, type Lang, typedBlocks} from '#thai'
+import type {Fact} from '#web'
 
 export {type DocumentBlock, type DocumentBody, shownBlocks, shownDocument} from '#services/documents'
 
@@ -149,6 +150,8 @@ export type ApprovalKind = {
   }
   /** Facts that are printed after the memorandum's opening but are not frozen, because they may be withheld later. */
   particulars?(db: Reader, ability: Ability, request: {id: string; subjectId: string}): Promise<DocumentBlock[]>
+  /** Returns the main points of an open request for English pages. Every reader of the document sees them, so they must disclose nothing more. */
+  summarise?(db: Reader, subjectId: string, t: Translate): Promise<Fact[]>
   /** The template of the document that is archived when the request is approved or noted. */
   printed?: DocumentTemplate
   /** The number of a record that is itself the memorandum. It is printed unless the request has a number of its own. */

@@ -148,7 +148,9 @@ export async function requestPage(ctx: Ctx, deps: Deps, decision: Known, formSta
   const refused = isDeparted ? callout('attention', null, t('decision.problem.departed')) : page.refused
   const annex = step && kind?.separateAnnex?.(caller.ability, decision.subjectId)
   const separateAnnex = annex ? {...annex, label: t(annex.label)} : null
-  return {...page, refused, amend, differences, warnings, toSign, separateAnnex}
+  const needsSummary = lang === 'en' && decision.readable && decision.state === 'open'
+  const summary = needsSummary && kind?.summarise ? await kind.summarise(deps.db, decision.subjectId, t) : []
+  return {...page, refused, amend, differences, warnings, toSign, separateAnnex, summary}
 }
 
 export async function sinceDecided(ctx: Ctx, deps: Deps, {matter, subjectId, state, readable}: Known): Promise<Note[]> {

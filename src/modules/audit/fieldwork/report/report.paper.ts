@@ -23,6 +23,7 @@ import {ordersOf, reportsOf} from './report.store.ts'
 import {disclosureOf, isDecided, reportMatter, reportPath} from './report.ts'
 import {correctableBlocks, originBlocks, reportBody} from './report-document.ts'
 import {sinceDecision} from './report-since.page.ts'
+import {summariseReport} from './report-summary.page.ts'
 
 export const reportSheet = memorandum({
   matter: reportMatter,
@@ -52,6 +53,7 @@ export const reportApproval: ApprovalKind = {
     const origin = hasOrigin ? await originBlocks(db, engagement) : []
     return missingLines(document, [...origin, ...correctableBlocks(await readEngagementFile(db, engagement, on))])
   },
+  summarise: summariseReport,
   printed: reportSheet,
   requireAuthor: reportSheet.requireAuthor,
   since: sinceDecision,
