@@ -1,6 +1,6 @@
 // The board as a workbook, with the same rows in the same order as the list.
 
-import {type Translate, translator} from '#core'
+import {type Translate, termsInEnglish, translator} from '#core'
 import {forbidden} from '#lib'
 import type {WrittenCell} from '#lib/sheets'
 import {arrangeSheet, batchesOf, type SheetOf} from '#services/lists'
@@ -41,6 +41,11 @@ const headings = [
   'recommendation',
 ] as const
 
+const widths = [40, 50, 40, 24, 14, 22, 14, 14, 14, 12, 16, 18, 18, 14, 14, 14, 24, 14, 18, 36, 14, 18, 18, 18, 60, 60]
+
+/** The English workbook's last columns. The stored Thai values keep their columns, which programs and the import read. */
+const englishHeadings = ['followUp.column.agencyInEnglish', 'followUp.column.severityInEnglish']
+
 /** Reads the rows in batches. @throws Refusal forbidden */
 export const findingsSheet: SheetOf = async ({db, clock}, {ability}, {query, lang}) => {
   const units = await unitsInspected(db, ability)
@@ -51,19 +56,25 @@ export const findingsSheet: SheetOf = async ({db, clock}, {ability}, {query, lan
   const filter = readBoardFilter(query)
   const agencies = await agenciesById(db)
   const source = await findingsSource(db, {ability, today, lang, t}, units, filter, boardToExport)
+  const isEnglish = lang === 'en'
+  const englishCells = ({agencyId, severity}: ExportedFinding) =>
+    isEnglish ? [agencies.get(agencyId)?.name ?? '', severity].map(termsInEnglish) : []
   async function* cellRows(arranged: ExportedFinding[] | null) {
     for await (const batch of arranged
       ? batchesOf(arranged, batchSize)
       : readFindingBatches(db, units, filter, today, boardToExport)) {
       const owed = await owedFor(db, ability, batch, today)
-      for (const row of batch) yield cellsOf(row, owed(row.id), agencies, t)
+      for (const row of batch) yield [...cellsOf(row, owed(row.id), agencies, t), ...englishCells(row)]
     }
   }
   return arrangeSheet(source, {query, lang}, (arranged) => ({
     name: `${t('followUp.board.fileName')} ${today}`,
     sheet: t('followUp.board.sheet'),
-    headings: headings.map((name) => t(`followUp.column.${name}`)),
-    widths: [40, 50, 40, 24, 14, 22, 14, 14, 14, 12, 16, 18, 18, 14, 14, 14, 24, 14, 18, 36, 14, 18, 18, 18, 60, 60],
+    headings: [
+      ...headings.map((name) => t(`followUp.column.${name}`)),
+      ...(isEnglish ? englishHeadings.map((key) => t(key)) : []),
+    ],
+    widths: isEnglish ? [...widths, 50, 20] : widths,
     rows: cellRows(arranged),
     count: null,
     eventOf: (count) => ({

@@ -1,0 +1,59 @@
+// What a reader without Thai gets from the findings' workbook and from a report that awaits a decision.
+import {read as readWorkbook, utils} from '@e965/xlsx'
+import test from 'ava'
+import {read, send, sendBack} from '../../support/audit/audit-plans.ts'
+import {past} from '../../support/audit/findings.ts'
+import {auditedAgency} from '../../support/audit/follow-up.ts'
+import {answered, sentUp} from '../../support/audit/reports.ts'
+import {letter} from '../../support/others.ts'
+
+test('the English workbook of findings adds English agencies and severities, and can still be imported', async (t) => {
+  const {auditor, agency} = await auditedAgency(t)
+  const {client} = auditor
+  await send(t, auditor, '/audit/findings/others', letter(agency, {severity: 'ต่ำ'}))
+  async function download(lang: string) {
+    const headers = {cookie: client.cookie ?? ''}
+    const bytes = await (await fetch(`${client.url}/audit/findings/export.xlsx?lang=${lang}`, {headers})).bytes()
+    const [sheet = {}] = Object.values(readWorkbook(bytes).Sheets)
+    const [headings = [], row = []] = utils.sheet_to_json<string[]>(sheet, {header: 1})
+    return {bytes, headings, row}
+  }
+  const thai = await download('th')
+  const {bytes, headings, row} = await download('en')
+  t.deepEqual(headings.slice(thai.headings.length), ['Agency in English', 'Severity in English'])
+  t.deepEqual(row.slice(thai.headings.length), ['Mukdahan Treasury Office', 'Low'])
+  t.deepEqual([row[0], row[4]], [thai.row[0], 'ต่ำ'], 'programs find the stored values in the same columns')
+  const other = (await auditedAgency(t)).auditor
+  await other.client.upload('/audit/findings/import', {}, {field: 'file', name: 'findings.xlsx', bytes})
+  t.like((await read(other, '/audit/findings')).items, [{severity: {label: 'ต่ำ'}}])
+})
+
+const summaryIn = (html: string) => /id="request-summary".*?<article class="paper"/s.exec(html)?.[0] ?? ''
+
+test('an English page summarises the report that awaits a decision, above the Thai document', async (t) => {
+  const {deps, auditor, chief, governor, agency, report} = await answered(t)
+  const finding = {title: 'No vouchers', conditionFound: 'Three claims lack receipts', severity: 'ต่ำ'}
+  await past(deps, (db) => db.updateTable('finding').set(finding).execute())
+  await send(t, auditor, `${report}/edit`, {summary: 'Controls are weak', rating: 'ควรปรับปรุง', version: '0'})
+  await send(t, auditor, `${report}/orders`, {agencyId: agency, what: 'Recover the money', byWhen: '31/3/2570'})
+  const request = await send(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  const summary = summaryIn((await governor.client.get(`${request}?lang=en`)).text)
+  for (const expected of [
+    /Mukdahan Treasury Office/,
+    /Controls are weak/,
+    /Should improve/,
+    /No vouchers.*Three claims lack receipts.*Low.*12,500.50/s,
+    /Recover the money.*31 Mar/s,
+  ])
+    t.regex(summary, expected)
+  t.is(summaryIn((await governor.client.get(`${request}?lang=th`)).text), '')
+})
+
+test('a returned report has no summary, because the records now hold its next version', async (t) => {
+  const office = await answered(t)
+  const request = await sentUp(t, office)
+  const summary = async () => summaryIn((await office.governor.client.get(`${request}?lang=en`)).text)
+  t.not(await summary(), '')
+  await send(t, office.governor, `${request}/signature`, sendBack)
+  t.is(await summary(), '')
+})
