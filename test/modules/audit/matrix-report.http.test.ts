@@ -57,6 +57,11 @@ test('the plan prints the matrix; the draft and the report tell its gaps, the gr
     t.regex(text, gaps)
     t.notRegex(text, /เสี่ยงที่คุมได้|วิธีลับ|พบถูก/)
   }
+  t.regex(
+    (await auditor.client.get(`${engagement}/report?lang=en`)).text,
+    /Risks assessed: 4 · No control: 1 · Effective: 1 · Not effective: 1/,
+  )
+  await auditor.client.get(`${engagement}/report?lang=th`)
   const [first] = await rowsOf(governor, matrix)
   for (const {client} of [contact, head, hr, administrator]) {
     for (const page of [matrix, `${matrix}/print`, first?.href ?? '', plan, '/audit/matrix-library'])

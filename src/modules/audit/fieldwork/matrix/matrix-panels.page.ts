@@ -1,11 +1,12 @@
 // What the pages of a finding and of the report show of the matrix.
 import {can, type Translate, translator} from '#core'
+import type {Lang} from '#thai'
 import type {PanelsFor} from '#web'
 import {inspectedFinding} from '../../follow-up/finding/finding.store.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {hasReached, isOver} from '../engagement/engagement.ts'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
-import {reportedStanding, summaryOf} from './matrix.paper.ts'
+import {countRisks, reportedStanding, summaryOf} from './matrix.paper.ts'
 import {matrixOf} from './matrix.store.ts'
 import {gapsOf, matrixPath} from './matrix.ts'
 import {caveatsOf, findingLink, findingsOn, levelBadge, noteOf, rowLink} from './matrix-text.ts'
@@ -27,12 +28,13 @@ export const matrixPanels: PanelsFor = async ({db}, {ability}, {subject, id}, la
 }
 
 /** The gaps as the report tells them. Null for an engagement without a matrix. */
-export const gapsShown = ({engagement, matrix, findings}: EngagementFile, t: Translate) =>
+export const gapsShown = ({engagement, matrix, findings}: EngagementFile, t: Translate, lang: Lang) =>
   matrix.length === 0
     ? null
     : {
         href: matrixPath(engagement.id),
         summary: summaryOf(matrix),
+        counts: lang === 'en' ? describeCounts(matrix, t) : null,
         rows: gapsOf(matrix).map((row) => ({
           ...rowLink(row, t),
           standing: {label: t(`matrix.standing.${reportedStanding(row)}`), tone: 'attention'},
@@ -43,3 +45,15 @@ export const gapsShown = ({engagement, matrix, findings}: EngagementFile, t: Tra
           findings: findingsOn(row, findings).map((each) => findingLink(each, t)),
         })),
       }
+
+/** Lists the figures of the report's Thai sentence on risks and controls, for a reader without Thai. */
+function describeCounts(matrix: EngagementFile['matrix'], t: Translate): string {
+  const byResult = Map.groupBy(matrix, reportedStanding)
+  const counts = (['no-control', 'effective', 'in-part', 'failed', 'not-tested', 'unrecorded'] as const).flatMap(
+    (result) => {
+      const rows = byResult.get(result)
+      return rows ? `${t(`matrix.standing.${result}`)}: ${rows.length}` : []
+    },
+  )
+  return [t('matrix.risksAssessed', {number: countRisks(matrix)}), ...counts].join(' · ')
+}

@@ -47,10 +47,14 @@ export function reportedStanding(row: MatrixRow) {
   return standing === 'open' ? 'unrecorded' : standing
 }
 
+/** Counts the risks. A risk with several controls has several rows, and counts once. */
+export const countRisks = (matrix: readonly MatrixRow[]): number =>
+  new Set(matrix.map(({subject, risk}) => JSON.stringify([subject, risk]))).size
+
 /** How many risks and controls there are, and how they fared. No gap of the draft goes without a word. */
 export function summaryOf(matrix: readonly MatrixRow[]): string {
   const count = (standing: Standing | 'unrecorded') => matrix.filter((row) => reportedStanding(row) === standing).length
-  const risks = new Set(matrix.map(({subject, risk}) => JSON.stringify([subject, risk]))).size
+  const risks = countRisks(matrix)
   const bare = count('no-control')
   const controls = matrix.length - count('no-control')
   const fared = (['effective', 'in-part', 'failed', 'not-tested', 'unrecorded'] as const)

@@ -77,7 +77,7 @@ export function reportPage(read: ReportRead, reader: PageReader) {
           .filter((part) => row[part])
           .map((part) => ({label: t(`finding.field.${part}`), text: row[part]})),
       })),
-    gaps: gapsShown(file, t),
+    gaps: gapsShown(file, t, lang),
     allFindings: findingsOfPath(engagement.id),
     governorWords: report?.governorWords ?? null,
     ordersTitle: t(`report.orders.${ordersStand(report)}`),
