@@ -1,6 +1,7 @@
 // What a reader without Thai sees in `npm run demo:en`.
 import test, {type ExecutionContext} from 'ava'
 import type {Payload} from '#core'
+import {sampleOf} from '#modules/audit/fieldwork/paper/sample.ts'
 import {formatDay} from '#thai'
 import {tourStepPath, toursOf} from '#web'
 import {serve} from '../support/app.ts'
@@ -91,4 +92,20 @@ slow(test)('the history of the external assessment shows no translation of its s
   const {text} = await client.get(location ?? '')
   t.regex(text, /Agree terms/)
   t.notRegex(text, /\p{Script=Thai} → [A-Z]/u)
+})
+
+slow(test)('each finding on late delivery names a stage that is in the sample of its audit', async (t) => {
+  const {deps} = await englishDemo(t)
+  const rows = await deps.db
+    .selectFrom('finding')
+    .innerJoin('workingPaper', 'workingPaper.engagementId', 'finding.engagementId')
+    .select(['finding.conditionFound', 'workingPaper.sample'])
+    .where('finding.conditionFound', 'like', 'Stage %')
+    .where('workingPaper.reference', '=', 'A-2')
+    .execute()
+  t.is(rows.length, 2)
+  for (const {conditionFound, sample} of rows) {
+    const isSampled = sampleOf(sample)?.drawn.some(({number}) => conditionFound?.startsWith(`Stage ${number} `))
+    t.true(isSampled, conditionFound ?? '')
+  }
 })

@@ -166,6 +166,7 @@ export const pastStories = (year: number): Story[] => [
         ...f.siteDiary,
         paper: 2,
         title: storiesText.lastYear.embankment.formTitle,
+        ...storiesText.lastYear.embankment.formFinding,
         severity: 3,
         dueIn: 60,
         answer: agree(storiesText.lastYear.embankment.formAction),

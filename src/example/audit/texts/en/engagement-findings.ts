@@ -2,7 +2,7 @@ export const findings = {
   lateDelivery: {
     title: 'No penalty deducted for late delivery of works',
     criteria: 'The contract sets a daily penalty of 0.10% of the contract price',
-    found: 'Stage 5 was delivered 12 days late but was paid in full, with no penalty deducted',
+    found: 'Stage 4 was delivered 12 days late but was paid in full, with no penalty deducted',
     cause: 'There is no register of delivery deadlines',
     effect: 'The government has not received 186,000 baht in penalties',
     advice: 'Claim the penalty from the contractor and keep a register of the deadline of every stage',

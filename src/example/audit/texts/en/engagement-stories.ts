@@ -47,6 +47,12 @@ export const stories = {
       repairSeen: 'Inspected on site. One section has been repaired',
       extension: 'The Mekong is high and the site cannot be reached yet',
       formTitle: 'The site diary form omits details of machinery',
+      formFinding: {
+        found: 'The diary was written up every day, but its form has no space for the machinery in use',
+        cause: 'The form has not been revised since it was introduced',
+        effect: 'There is no evidence of the machinery on site when an extension is requested',
+        advice: 'Add the type and number of machines to the form',
+      },
       formAction: 'Revise the form',
       formInUse: 'The new form is in use',
     },
