@@ -161,3 +161,31 @@ test('the printed schedule names the work that it lacks, and years whose holiday
   await place(head, november(1, 5))
   t.regex(await textOf(chief, '/audit/schedule/print?year=2571'), /ยังไม่ได้หักวันหยุด.*ยังไม่ได้จัดลงปฏิทิน.*25 คนวัน/s)
 })
+
+test('a move without an end date keeps the number of working days', async (t) => {
+  const {chief, head, place, move, days, slots} = await desk(t)
+  await place(head, november(1, 6, 3))
+  const form = `/audit/schedule/slots/${(await slots())[0]!.id}/edit`
+  t.regex((await chief.client.get(form)).text, /name="toDay" type="text" value=""/)
+  t.is((await read(chief, form)).form.fields.toDay.value, '6/11/2570', 'programs still read the stored date')
+  await move({fromDay: '1/11/2570', toDay: '', personDays: '4'})
+  t.deepEqual(await days(), ['01-06:4'], 'the end stays if the start stays')
+  await move({fromDay: '10/11/2570', toDay: '', personDays: '4'})
+  t.deepEqual(await days(), ['10-16:4'])
+  t.is((await move({fromDay: '15/11/2570', personDays: '6', accept: 'tooManyDays', reason: 'เร่งด่วน'})).status, 422)
+})
+
+test('the form of a move lists the periods that move with it', async (t) => {
+  const {chief, head, other, place, move, days, slots, notify} = await desk(t)
+  await place(head, november(8, 12))
+  await place(other, november(1, 2))
+  await place(other, november(10, 12))
+  const form = `/audit/schedule/slots/${(await slots())[0]!.id}/edit`
+  t.is((await read(chief, form)).callout, null, 'nobody follows before the notice')
+  await notify()
+  const {items} = (await read(chief, form)).callout
+  t.is(items.length, 1)
+  t.regex(items[0].text, /10 .* ถึง 12 /)
+  await move({fromDay: '15/11/2570', personDays: '5'})
+  t.deepEqual(await days(), ['15-19:5', '01-02:2', '17-19:3'])
+})

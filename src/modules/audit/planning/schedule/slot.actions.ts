@@ -1,6 +1,6 @@
 // Changes of slots, and the checks that every placing of days passes, whichever form it comes from.
 
-import {assertUnchanged, type Tx} from '#core'
+import {assertUnchanged, type Reader, type Tx} from '#core'
 import {invalid, invalidField, type Message, type Problem, Refusal} from '#lib'
 import {isGoneOn, lastDays, requireStaying} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
@@ -230,31 +230,32 @@ export async function moveSlot(
   return scheduleOf(fiscalYearOf(slot.fromDay))
 }
 
-/** An agency that was notified expects one team, so its days from this slot on move together. Days worked stay. */
-async function followersOf(
-  tx: Tx,
+/** Lists the slots that move with `moved`. A notified agency expects one team, so only earlier and worked days stay. */
+export async function readFollowingSlots(
+  {db, today}: {db: Reader; today: Day},
   {id, unitId, notifiedOn, startedOn}: EngagementTable,
   moved: EngagementSlotTable,
-  to: Placing,
 ) {
+  if (notifiedOn === null) return []
+  const team = (await teamFrom(db, id, today)).map(({officialId}) => officialId)
+  const lastDayOf = await lastDays(db, team)
+  return (await slotsOf(db, id)).filter((row) => {
+    const stays = row.toDay < moved.fromDay || (startedOn !== null && row.fromDay < today)
+    const isMember = team.includes(row.officialId) && !isGoneOn(lastDayOf(row.officialId, unitId), row.fromDay)
+    return row.id !== moved.id && !stays && isMember
+  })
+}
+
+/** Returns the following slots with their new days. No slot follows one that is only resized, or is reassigned. */
+async function followersOf(tx: Tx, engagement: EngagementTable, moved: EngagementSlotTable, to: Placing) {
   const isShifted =
     moved.fromDay < to.fromDay ? moved.toDay < to.toDay : moved.fromDay > to.fromDay && moved.toDay > to.toDay
-  if (notifiedOn === null || !isShifted || moved.officialId !== to.officialId) return []
+  if (!isShifted || moved.officialId !== to.officialId) return []
   const calendar = await holidayCalendar(tx.db)
-  const team = (await teamFrom(tx.db, id, tx.today)).map(({officialId}) => officialId)
-  const lastDayOf = await lastDays(tx.db, team)
-  return (await slotsOf(tx.db, id)).flatMap((row) => {
-    const {officialId, personDays} = row
-    const stays = row.toDay < moved.fromDay || (startedOn !== null && row.fromDay < tx.today)
-    if (
-      row.id === moved.id ||
-      stays ||
-      !team.includes(officialId) ||
-      isGoneOn(lastDayOf(officialId, unitId), row.fromDay)
-    )
-      return []
-    return {row, slot: {officialId, personDays, ...followingDays(row, moved, to, calendar)}}
-  })
+  return (await readFollowingSlots(tx, engagement, moved)).map((row) => ({
+    row,
+    slot: {officialId: row.officialId, personDays: row.personDays, ...followingDays(row, moved, to, calendar)},
+  }))
 }
 
 /** Joins the slot that holds this first day with its auditor's adjoining ones. */

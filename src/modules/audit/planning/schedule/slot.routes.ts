@@ -1,7 +1,7 @@
-import {can, canSome, type Deps, type Translate, type Tx} from '#core'
+import {can, canSome, type Deps, type Reader, rowById, type Translate, type Tx} from '#core'
 import {forbidden, once, orNotFound} from '#lib'
 import {holidayCalendar} from '#services/settings'
-import {fiscalYearOf} from '#thai'
+import {type Day, fiscalYearOf} from '#thai'
 import {
   type Ctx,
   done,
@@ -16,6 +16,7 @@ import {
   readerOf,
   show,
   translatorFor,
+  wantsJson,
 } from '#web'
 import {anyTicked, choices, optionalText, problemAt, requiredText} from '#web/fields'
 import {engagements} from '../../fieldwork/engagement/engagement.store.ts'
@@ -25,16 +26,16 @@ import {isLetterDue, newDaysPath} from '../../fieldwork/engagement/new-days.pape
 import {ownAuditUnit} from '../../own-unit.ts'
 import {requireAuditors} from '../../set-up.ts'
 import {checkPeriod} from '../auditor/auditor.fields.ts'
-import {visibleAuditors} from '../auditor/auditor.store.ts'
+import {auditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {plansPath} from '../plan/annual-audit-plan.ts'
 import {teamValues} from './first-free.ts'
 import {placeablesOf} from './placeable.ts'
 import {engagementsToPlace} from './schedule.store.ts'
 import {aboveSchedule, auditorChoice, auditorField, spanFields} from './schedule-forms.ts'
-import {engagementToPlace, moveSlot, placeTeam, removeSlot, splitSlot} from './slot.actions.ts'
+import {engagementToPlace, moveSlot, placeTeam, readFollowingSlots, removeSlot, splitSlot} from './slot.actions.ts'
 import {slotPage} from './slot.page.ts'
 import {type SlotRow, visibleSlot} from './slot.store.ts'
-import {mostPersonDays, scheduleOf, schedulePath, slotPath, type Warning, warningKinds} from './slot.ts'
+import {endAfterMove, mostPersonDays, scheduleOf, schedulePath, slotPath, type Warning, warningKinds} from './slot.ts'
 import {hrefOf, viewOf} from './timeline/timeline.ts'
 import {leavesMemberWithoutSlot, trackSlots, undoSlotChange} from './undo.actions.ts'
 import {type Undo, undoPath, undoText} from './undo.ts'
@@ -110,6 +111,8 @@ function explainWarnings<Page extends {form: FormModel}>(page: Page, {problems}:
   const accept = {...form.fields.accept, error: t('schedule.slot.acceptMissing')}
   return {
     ...page,
+    // No notice may push the warnings off the first screen.
+    callout: null,
     form: {
       ...form,
       summary: {title: t('schedule.slot.warned'), items},
@@ -217,19 +220,29 @@ function changeRoutes(router: Routes, deps: Deps): void {
     fields: {
       ...warningFields,
       ...placingFields,
+      toDay: field.date({label: 'schedule.slot.toDay', help: 'schedule.moving.toDayHelp', optional: true}),
       alone: field.checkbox({label: 'schedule.slot.alone', help: 'schedule.slot.aloneHelp'}),
     },
-    widgets: async ({unitId, notifiedOn}, t, ctx, state) => ({
+    widgets: async ({unitId, notifiedOn, fromDay, toDay}, t, ctx, state) => ({
+      toDay: {values: {fromDay, toDay}},
       ...(notifiedOn === null && {alone: null}),
       ...auditorChoice(await auditorsOf(ctx, deps, unitId)),
       ...warningWidgets(state, t),
     }),
     lead: ({title}) => ({title}),
+    page: async (slot, t) => ({callout: await followersNotice(deps, slot, t)}),
     model: async (_, {page, state}, ctx) => explainWarnings(await page(), state, translatorFor(ctx)),
     values: (slot) => slot,
-    check: checkDays,
-    async run(tx, {id, engagementId}, input, {version, ctx}): Promise<Saved> {
-      const undo = await trackSlots(tx, engagementId, () => moveSlot(tx, id, {...input, version}))
+    // A person finds the end empty, so that typing only a new start keeps the length.
+    suggest: (_, ctx) => (wantsJson(ctx) ? null : {toDay: null}),
+    async check({toDay, ...input}, slot) {
+      const end = toDay === null && input.fromDay ? await defaultEnd(deps, slot, input.fromDay) : toDay
+      return checkDays({...input, ...(end && {toDay: end})})
+    },
+    async run(tx, slot, input, {version, ctx}): Promise<Saved> {
+      const {id, engagementId} = slot
+      const toDay = input.toDay ?? (await defaultEnd(tx, slot, input.fromDay))
+      const undo = await trackSlots(tx, engagementId, () => moveSlot(tx, id, {...input, toDay, version}))
       const letter = await dueLetterOf(tx, engagementId)
       // A form that was sent from the view of a month leads back to that month.
       return {location: letter ?? hrefOf(viewOf(queryOf(ctx), fiscalYearOf(input.fromDay))), undo, letter}
@@ -251,6 +264,25 @@ function changeRoutes(router: Routes, deps: Deps): void {
     redirect: (location) => location,
     flash: 'schedule.said.removed',
   })
+}
+
+const defaultEnd = async ({db}: {db: Reader}, slot: SlotRow, fromDay: Day): Promise<Day> =>
+  endAfterMove(slot, fromDay, await holidayCalendar(db))
+
+/** Lists, above the form of a move, whose slots would move too. Returns null if there are none. */
+async function followersNotice({db, clock}: Deps, slot: SlotRow, t: Translate) {
+  const engagement = orNotFound(await rowById(db, 'engagement', slot.engagementId))
+  const followers = await readFollowingSlots({db, today: clock.today()}, engagement, slot)
+  if (followers.length === 0) return null
+  const names = await auditorNames(
+    db,
+    followers.map(({officialId}) => officialId),
+  )
+  const items = followers.map(({officialId, fromDay, toDay}) => ({
+    text: t('schedule.moving.follower', {name: names.get(officialId) ?? '', fromDay, toDay}),
+    href: null,
+  }))
+  return {tone: 'info', title: t('schedule.moving.followers'), text: t('schedule.moving.followersHelp'), items}
 }
 
 async function slotOf(ctx: Ctx, {db}: Deps): Promise<SlotRow> {

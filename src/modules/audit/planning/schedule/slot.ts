@@ -135,6 +135,15 @@ export function splitAt(slot: Span & {personDays: number}, onDay: Day, calendar:
   ] as const
 }
 
+/** Returns the last day of a slot that starts on `fromDay` instead and keeps its number of working days. */
+export function endAfterMove(slot: Placing, fromDay: Day, calendar: Calendar): Day {
+  if (fromDay === slot.fromDay) return slot.toDay
+  const count = workingDaysIn(slot, calendar)
+  // A slot that relies on work during weekends or holidays keeps its number of calendar days.
+  if (count < slot.personDays) return addDays(fromDay, lengthOf(slot) - 1)
+  return workingDaysOf({fromDay, toDay: addDays(fromDay, 2 * count + 30)}, calendar)[count - 1]!
+}
+
 /** The days of a slot that follows a moved one: the same if they were the same, else as many working days away. */
 export function followingDays(slot: Placing, before: Span, after: Span, calendar: Calendar): Span {
   if (slot.fromDay === before.fromDay && slot.toDay === before.toDay && slot.personDays <= lengthOf(after))
