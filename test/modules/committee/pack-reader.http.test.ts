@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {thaiDigits} from '#thai'
 import {typedPageLabel} from '../../../src/modules/committee/agenda/pack-page.ts'
 import type {Client} from '../../support/app.ts'
-import {heldMeeting, matter, send} from '../../support/committee/meetings.ts'
+import {committeeOf, heldMeeting, matter, send} from '../../support/committee/meetings.ts'
 import {meetingWithPack, secretWords} from '../../support/committee/packs.ts'
 import {idOf, numberPages} from '../../support/committee/page-labels.ts'
 import {enclosure, pagesAt} from '../../support/formats/pdf.ts'
@@ -167,4 +167,20 @@ test('secret downloads are named by number, class and meeting alone', async (t) 
   t.is(await nameAt(secretary, `${secret}/copies/print?as=word`), `4.2 ${rest}.docx`)
   await send(t, member.client, `${secret}/note`, {text: 'ถามพยาน', was: ''})
   t.is(await nameAt(member.client, `${meeting}/notes?as=word`), `บันทึกส่วนตัว ${rest}.docx`)
+})
+
+test('reading starts at the first item with content, and an item without a proposal says what it is', async (t) => {
+  const {secretary, committeeId, members} = await committeeOf(t, {members: 4})
+  const {client} = members[1]!
+  const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุม'}
+  const meeting = await send(t, secretary, '/meetings', plan)
+  const add = (fields: Record<string, string>) => send(t, secretary, `${meeting}/items`, matter(fields))
+  const heading = await add({part: '1', kind: '', proposal: ''})
+  const report = await add({part: '3', kind: '', proposal: '', background: 'ผลการดำเนินงาน'})
+  const proposal = await add({})
+  await send(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
+  t.like(await model(client, meeting), {main: {href: report}, reading: {first: report}})
+  t.regex((await client.get(heading)).text, /ไม่มีข้อเสนอให้พิจารณา.*ไม่มีเอกสารให้อ่าน/s)
+  t.like((await model(client, report)).withoutProposal, {isHeadingOnly: false, next: {href: proposal}})
+  t.is((await model(client, proposal)).withoutProposal, null)
 })

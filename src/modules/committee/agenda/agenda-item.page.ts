@@ -120,6 +120,7 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
     kind: item.kind ? t(`agenda.kind.${item.kind}`) : null,
     background: item.background,
     proposal: item.proposal,
+    withoutProposal: explainMissingProposal(read, t),
     minutes: read.minutes,
     ...itemPages(item, read.pageLabels),
     goToPage: goToPageForm(row.id, read.pageLabels),
@@ -145,6 +146,18 @@ export function itemPage(read: ItemRead, reader: PersonalReader) {
     brought: read.brought,
     panels,
     ...historyModel(history),
+  }
+}
+
+/** Says what a pending item without a proposal is for, and links to the next item that has a proposal. */
+function explainMissingProposal({sitting, item, papers}: ItemRead, t: Translate) {
+  if (item.proposal || isOver(sitting.row) || (item.state !== 'waiting' && item.state !== 'open')) return null
+  const later = sitting.items.slice(sitting.items.findIndex(({id}) => id === item.id) + 1)
+  const next = later.find(({proposal, state}) => proposal && state !== 'withdrawn')
+  return {
+    purpose: t(`agenda.withoutProposal.part.${item.part}`),
+    isHeadingOnly: !item.background && !item.sourceSubject && papers.length === 0,
+    next: next ? {href: itemPath(next), number: sitting.numbers.get(next.id) ?? ''} : null,
   }
 }
 

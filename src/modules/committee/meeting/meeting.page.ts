@@ -78,7 +78,7 @@ export function meetingPage(
   const asksFor = ({id, counts}: Seat) => canEdit && counts && (isCalled || (wasInRoom && !came.has(id)))
   const asks = {address: path, label: isCalled ? 'meeting.reply.record' : 'meeting.reply.recordAbsence'}
   const begins = canEdit && wasInRoom && minutes === null
-  const first = file.items.find(({state}) => state !== 'withdrawn')
+  const first = firstItemToRead(file)
   // Before the meeting, the main action of a member is to read the agenda.
   const readAction = first && isCalled && !canEdit ? {href: itemPath(first), label: t('pack.read'), icon: 'eye'} : null
   const crumbs = meetingCrumbs(row, t)
@@ -118,6 +118,16 @@ export function meetingPage(
     panels,
     ...historyModel(history),
   }
+}
+
+/** Returns the first item with a text, an enclosure or minutes. If all items are bare headings, returns the first. */
+function firstItemToRead({items, files, minutesLinks}: MeetingFile) {
+  const current = items.filter(({state}) => state !== 'withdrawn')
+  const withContent = current.find(
+    ({id, proposal, background}) =>
+      proposal || background || minutesLinks.has(id) || files.some(({itemId}) => itemId === id),
+  )
+  return withContent ?? current[0]
 }
 
 function factsOf({row}: MeetingFile, {t}: PersonalReader) {
