@@ -79,8 +79,10 @@ test('a role proposes its usual scope, and another kind of scope is asked about 
   t.is((await grant('auditee-contact', group)).status, 303)
   t.is((await grant('auditor', province)).status, 303)
 
+  t.false((await admin.get(`/accounts/${accountId}`)).text.includes('ขอบเขตต่างจาก'), 'usual scopes get no warning')
   const confirmed = /name="confirmed" value="(\w+)"/.exec(asked.text)?.[1]
   t.is((await grant('chief-auditor', group, {confirmed})).status, 303)
   const stored = deps.db.selectFrom('roleGrant').select('id').where('role', '=', 'chief-auditor')
   t.true((await admin.get(`/accounts/grants/${(await stored.executeTakeFirst())?.id}`)).text.includes(warning))
+  t.true((await admin.get(`/accounts/${accountId}`)).text.includes(warning))
 })

@@ -7,7 +7,7 @@ import {type LinkState, linkState} from './account-link.ts'
 import {recordHistory} from './history.ts'
 import {mfaCard} from './mfa/reset.page.ts'
 import {personById} from './person.store.ts'
-import {grantRows, nameOf} from './role-grant.page.ts'
+import {grantRows, nameOf, unusualScopesNotice} from './role-grant.page.ts'
 import {visibleGrantsOf} from './role-grant.store.ts'
 import {sessionsOf} from './session.store.ts'
 
@@ -47,6 +47,7 @@ export async function accountPage(ctx: Ctx, deps: Deps, account: Account) {
     ],
     createdAt: account.createdAt,
     lastSignInAt: account.lastSignInAt,
+    unusualScopes: await unusualScopesNotice(deps, grants, t),
     current: rows.filter(({over}) => !over),
     past: rows.filter(({over}) => over),
     links: await linkRows(deps, id, t),

@@ -1,4 +1,4 @@
-import {type Ability, can, type Deps, type Reader, translator} from '#core'
+import {type Ability, can, type Deps, type Reader, type Translate, translator} from '#core'
 import {newId, notFound} from '#lib'
 import {formatDay, formatInstant, type Lang} from '#thai'
 import {type Ctx, callout, fact, formModel, panelsOf, translatorFor} from '#web'
@@ -20,6 +20,8 @@ const tones: Record<GrantState, string> = {
   revoked: 'neutral',
   refused: 'neutral',
 }
+
+const isOver = (state: GrantState) => state === 'ended' || state === 'revoked' || state === 'refused'
 
 /** Grants as lists and pages show them: role, place, days, state, and who granted or confirmed them. */
 export async function grantRows(
@@ -48,7 +50,7 @@ export async function grantRows(
       lastDay: wasNeverHeld ? null : lastDay,
       wasNeverHeld,
       state: {label: t(`identity.grant.state.${state}`), tone: tones[state]},
-      over: state === 'ended' || state === 'revoked' || state === 'refused',
+      over: isOver(state),
       grantedBy: by,
       grantedAt: grant.grantedAt,
       confirmedBy: grant.confirmedAt === null ? null : nameOf(names.accounts, grant.confirmedBy, t),
@@ -67,6 +69,16 @@ export async function grantRows(
 }
 
 export type GrantRow = Awaited<ReturnType<typeof grantRows>>[number]
+
+/** Lists an account's current roles that have an unusual scope, each linked to its grant. Returns null if there are none. */
+export async function unusualScopesNotice({db, clock}: Deps, grants: RoleGrantTable[], t: Translate) {
+  const current = grants.filter((grant) => grant.scopeKind === 'unit' && !isOver(grantState(grant, clock.today())))
+  const items = []
+  for (const {id, role, scopeId} of current)
+    for (const {key, values} of await scopeWarnings(db, role, scopeId))
+      items.push({text: `${t(`role.${role}`)} · ${t(key, values)}`, href: `/accounts/grants/${id}`})
+  return items.length > 0 ? {...callout('attention', t('identity.grant.scope.title')), items} : null
+}
 
 async function namesFor(db: Reader, grants: RoleGrantTable[]) {
   const ids = grants.flatMap((grant) => [grant.accountId, grant.grantedBy, grant.confirmedBy, grant.revokedBy])
