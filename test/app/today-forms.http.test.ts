@@ -2,6 +2,7 @@ import test from 'ava'
 import {serve} from '../support/app.ts'
 import {exampleProvince, seeded} from '../support/example.ts'
 import {signedIn} from '../support/people.ts'
+import {rowOpening} from '../support/tasks.ts'
 
 type Row = {href: string; items?: Row[]}
 
@@ -38,4 +39,32 @@ test('rows of Today open the form of their record, and a count of many records o
     [],
   )
   t.true(ofCentre.includes('/compliance/results?outcome=breached&missed=yes'))
+})
+
+test('Today names each role and password reset that waits for confirmation, and opens it', async (t) => {
+  const deps = await seeded(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const admin = await signedIn(deps, nobody, 'admin')
+  const governor = await signedIn(deps, nobody, 'governor')
+  const {id} = await deps.db
+    .selectFrom('account')
+    .select('id')
+    .where('accountName', '=', 'chief-auditor')
+    .executeTakeFirstOrThrow()
+  const province = await deps.db
+    .selectFrom('unit')
+    .select('id')
+    .where('kind', '=', 'province')
+    .executeTakeFirstOrThrow()
+  await admin.post(`/accounts/${id}/links`, {})
+  await admin.post(`/accounts/${id}/grants`, {
+    role: 'auditor',
+    unitId: province.id,
+    fromDay: '15/1/2570',
+    reason: 'คำสั่งที่ 1/2570',
+  })
+  const items: {kind: string; href: string; what: string}[] = (await governor.getJson('/accounts/confirmations')).json()
+    .items
+  t.deepEqual([...new Set(items.map(({kind}) => kind))].sort(), ['grant', 'link'])
+  for (const {href, what} of items) t.true((await rowOpening(governor, href)).includes(what), what)
 })

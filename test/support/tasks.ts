@@ -1,4 +1,15 @@
 import {everybody, type ReadTasks, type TaskSource} from '#services/tasks'
+import type {Client} from './app.ts'
 
 /** The `tasks` of a module that a test makes up. */
 export const forEverybody = (read: ReadTasks): TaskSource[] => [{concerns: everybody, read}]
+
+type Row = {href: string; items?: Row[]}
+
+/** Returns the row of Today that opens `href` as JSON text, or an empty text if no row opens it. */
+export async function rowOpening(client: Client, href: string): Promise<string> {
+  const {queue, later} = (await client.getJson('/')).json()
+  const rows: Row[] = [...queue, ...(later?.rows ?? [])]
+  const found = rows.flatMap((row) => (row.items?.length ? row.items : row)).find((row) => row.href === href)
+  return found ? JSON.stringify(found) : ''
+}

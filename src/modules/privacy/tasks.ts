@@ -31,6 +31,7 @@ export async function privacyTasks({db, clock}: Deps, {ability}: Caller): Promis
         label: {key: `dataBreach.task.${what}`, values: {at: row.dueAt}},
         about: {key: 'privacy.about', values: {name: row.title}},
         href: breachPath(row.id),
+        form: `${breachPath(row.id)}/${what}`,
         dueOn: bangkokDay(row.dueAt),
       })),
     ),

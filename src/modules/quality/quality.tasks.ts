@@ -5,12 +5,17 @@ import {ownAuditUnits} from '#modules/audit'
 import {asText} from '#services/briefing'
 import {countTask, type ReadTasks, soleItem, type Task} from '#services/tasks'
 import {addMonths} from '#thai'
-import {awaitingHead, countToAnswer} from './assessment/assessment.store.ts'
-import {assessmentPath, assessmentsPath} from './assessment/assessment.ts'
+import {awaitingHead, listDraftsToAnswer} from './assessment/assessment.store.ts'
+import {assessmentPath, assessmentsPath, isSelf} from './assessment/assessment.ts'
 import {stepsDue} from './cycle/cycle.store.ts'
 import {unitCycle} from './cycle/unit-cycle.ts'
-import {countLateActions, countUnplannedActions} from './improvement/improvement.store.ts'
+import {countLateActions, listUnplannedActions} from './improvement/improvement.store.ts'
 import {improvementPath, improvementsPath} from './improvement/improvement.ts'
+
+const describeAssessment = (row: {kind: string; fiscalYear: number}) => ({
+  key: isSelf(row) ? 'quality.taskAbout.self' : 'quality.taskAbout.external',
+  values: {year: row.fiscalYear},
+})
 
 export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
   const {db, clock} = deps
@@ -25,23 +30,36 @@ export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
     warningOf(deps, actor, unit.id, today),
     stepsDue(db, works, addMonths(today, 1)),
     awaitingHead(db, headed),
-    countToAnswer(db, works),
-    countUnplannedActions(db, headed, today),
+    listDraftsToAnswer(db, works),
+    listUnplannedActions(db, headed, today),
     countLateActions(db, works, today),
   ])
   return [
     ...warning,
-    ...countTask('quality.tile.answers', answers, assessmentsPath),
-    ...next.map(({id, state}) => ({
+    ...countTask('quality.tile.answers', answers.length, assessmentsPath, {
+      items: answers.map((row) => ({about: describeAssessment(row), form: assessmentPath(row.id)})),
+    }),
+    ...next.map(({id, state, ...row}) => ({
       label: {key: `quality.tile.${state === 'concluded' ? 'report' : 'conclude'}`},
+      about: describeAssessment(row),
       href: assessmentPath(id),
+      form: `${assessmentPath(id)}/${state === 'concluded' ? 'proposal' : 'conclusion'}`,
     })),
-    ...countTask('quality.tile.unplanned', unplanned, improvementsPath),
+    ...countTask('quality.tile.unplanned', unplanned.length, improvementsPath, {
+      items: unplanned.map(({id, remedy}) => ({about: asText(remedy), form: `${improvementPath(id)}/plan`})),
+    }),
     ...countTask(
       'quality.tile.steps',
       steps.length,
       steps[0] ? assessmentPath(steps[0].assessmentId) : assessmentsPath,
-      {dueOn: steps[0]?.dueOn ?? null},
+      {
+        dueOn: steps[0]?.dueOn ?? null,
+        items: steps.map(({id, assessmentId, name, dueOn}) => ({
+          about: asText(name),
+          form: `${assessmentPath(assessmentId)}/steps/${id}`,
+          dueOn,
+        })),
+      },
     ),
     ...countTask('quality.tile.late', late.count, improvementsPath, {
       dueOn: late.dueOn,

@@ -1,17 +1,15 @@
 // Who people are: accounts, signing in, sessions, and the roles they are given.
 
 import {canSome, hasRole, type Module} from '#core'
-import {countTask, type ReadTasks, tasksFor, whoCan} from '#services/tasks'
+import {tasksFor, whoCan} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {accountLinkRoutes} from './account-link.routes.ts'
-import {linksToConfirm} from './account-link.store.ts'
+import {confirmationTasks} from './confirmation.tasks.ts'
 import {demoRoutes} from './demo.routes.ts'
 import {forgetOld} from './forget.ts'
 import {invitationsPath} from './invitation/invitation.ts'
-import {resetsToConfirm} from './mfa/reset.store.ts'
 import {renameOutdatedAccounts, renameWithOfficials} from './name-from-file.ts'
 import {records} from './records.ts'
-import {grantsToConfirm} from './role-grant.store.ts'
 import {confirmingRoles} from './role-grant.ts'
 import {firstRun, setupRoutes} from './setup.routes.ts'
 import {signInRoutes} from './sign-in.routes.ts'
@@ -95,15 +93,6 @@ export {signedAfterWarnings} from './signed-after.store.ts'
 export {twoHoldersWarnings} from './two-holders.ts'
 export {unitsReached} from './unit-reach.store.ts'
 export {abilitiesOver, authenticate, sessionCookie, signedIn} from './who.ts'
-
-const confirmationTasks: ReadTasks = async (deps, {ability}) => {
-  const waiting = await Promise.all([
-    grantsToConfirm(deps.db, ability, deps.clock.today()),
-    linksToConfirm(deps.db, ability, deps.clock),
-    resetsToConfirm(deps.db, ability, deps.clock),
-  ])
-  return countTask('identity.confirmation.tile', waiting.flat().length, '/accounts/confirmations', {notice: 'decide'})
-}
 
 export const accounts: Module = {
   name: 'identity',

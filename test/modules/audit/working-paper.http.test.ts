@@ -2,6 +2,7 @@ import test from 'ava'
 import {formatDay} from '#thai'
 import {comeTo, engagementAt, fieldwork, peer, written} from '../../support/audit/working-papers.ts'
 import {countQueries} from '../../support/queries.ts'
+import {rowOpening} from '../../support/tasks.ts'
 
 test('a paper is written, signed by its preparer and reviewed by the other auditor', async (t) => {
   const {auditor, chief, papers, paper, sign, review, read} = await fieldwork(t)
@@ -16,6 +17,7 @@ test('a paper is written, signed by its preparer and reviewed by the other audit
       ({label, href}: {label: string; href: string}) => tile.label.test(label) && href === tile.href,
     )
   t.true(await isTold(chief))
+  t.regex(await rowOpening(chief.client, path), /A-1/)
   t.false(await isTold(auditor), 'his own')
   const waiting = await read(chief, path)
   t.deepEqual(

@@ -14,6 +14,7 @@ import {officialIn} from '../../support/personnel/officials.ts'
 import {retype} from '../../support/retype.ts'
 import {attachment, fileIds} from '../../support/services/attachments.ts'
 import {samples} from '../../support/services/files.ts'
+import {rowOpening} from '../../support/tasks.ts'
 import {onDay} from '../compliance/support.ts'
 
 const silk = {
@@ -59,6 +60,7 @@ test('a gift beyond custom is reported, ordered back, returned and closed', asyn
   t.is((await send(governor, 'decision', {ruling: 'handed-over'})).status, 409)
   t.is((await send(official, 'edit', silk)).status, 409)
   t.true(await asks(official, 'ส่งคืนของขวัญแก่ผู้ให้'))
+  t.truthy(await rowOpening(official, `${path}/settlement`))
   const wrong = await send(official, 'settlement', {outcome: 'handed-over', settledOn: '31/12/2569'})
   t.deepEqual(refusedAt(wrong), ['settledOn', 'settledWords'])
   await send(official, 'settlement', {outcome: 'returned', settledOn: '15/1/2570'})

@@ -16,6 +16,7 @@ import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {lineOf, orderHead} from '../../support/personnel/orders.ts'
 import {retype} from '../../support/retype.ts'
 import {attachment, fileIds} from '../../support/services/attachments.ts'
+import {rowOpening} from '../../support/tasks.ts'
 
 const director = {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'} as const
 const shares = {nature: 'shares', heldBy: 'spouse', party: 'บริษัท โขงทองก่อสร้าง จำกัด'}
@@ -75,6 +76,7 @@ test('an order to a listed post asks for a declaration, for shares to be given u
   t.regex((await officer.get('/')).text, /แจ้ง ป\.ป\.ช\./)
 
   t.is((await declare(who, who.officialId)).status, 201)
+  t.truthy(await rowOpening(who, `${href}/declaration`))
   t.deepEqual(refusedAt(await who.postJson(`${href}/declaration`, {version: 1})), ['affirmed'])
   await who.postJson(`${href}/declaration`, {affirmed: 'yes', version: 1})
   t.deepEqual(await outcomes(), ['2027-02-09', '2027-02-04'])

@@ -10,6 +10,7 @@ import {quick} from '../../support/marks.ts'
 import {breachesAt, pathOf, privacyOffice, sheetOf} from '../../support/privacy/privacy.ts'
 import {retype} from '../../support/retype.ts'
 import {attachment, fileIds} from '../../support/services/attachments.ts'
+import {rowOpening} from '../../support/tasks.ts'
 
 const known = {title: 'อีเมลผิดผู้รับ', knownOn: '4/1/2570', knownTime: '๑๔.๓๐ น.', kinds: 'confidentiality', risk: 'some'}
 const whole = {
@@ -45,6 +46,7 @@ test('a breach is notified in time with what is known, supplemented, and told to
     return (await results.executeTakeFirstOrThrow()).outcome
   }
   t.regex((await guardian.get('/')).text, /ภายใน 7 ม\.ค\. 2570 14:30/)
+  t.truthy(await rowOpening(guardian, `${path}/notice`))
   t.is((await officer.get(path)).status, 404)
   t.is((await head.postJson(`${path}/facts`, whole)).status, 403)
 

@@ -34,6 +34,7 @@ quick(test)(
     t.is(early.status, 409, 'the unit was not heard')
     const preparing = /^เตรียมรับการประเมิน/
     t.true((await awaits(chief)).some((label) => preparing.test(label)))
+    t.true((await chief.client.get('/')).text.includes(`${assessment}/steps/`), 'Today opens the form of a step')
     await send(t, assessor, `${assessment}/draft`, {version: '2'})
     t.is((await assessor.client.post(`${assessment}/scores`, {})).status, 409)
     const answer = `${assessment}/practices/${first}/answer`

@@ -3,6 +3,7 @@ import {auditOffice} from '../../support/audit/audit-office.ts'
 import {problemsOf, read, send, sendBack, takenNote} from '../../support/audit/audit-plans.ts'
 import {past} from '../../support/audit/findings.ts'
 import {conclude, practice, score, scored} from '../../support/quality/assessments.ts'
+import {rowOpening} from '../../support/tasks.ts'
 
 const assessments = '/audit/quality/assessments'
 
@@ -25,7 +26,9 @@ test('the unit assesses itself, states its verdict, plans what lacks, and report
   const toConclude = {label: 'สรุปผลการประเมินตนเอง', href: own}
   t.true((await read(chief, '/')).awaits.some(isLike(toConclude)))
   t.false((await read(auditor, '/')).awaits.some(isLike(toConclude)))
+  t.regex(await rowOpening(chief.client, `${own}/conclusion`), /ปีงบประมาณ 2570/)
   await conclude(t, chief, own)
+  t.regex(await rowOpening(chief.client, `${own}/proposal`), /ปีงบประมาณ 2570/)
   const page = await read(chief, own)
   const count = groups.flatMap(({items}: {items: object[]}) => items).length
   t.is(page.result.percent.toFixed(1), ((((count - 1) * 4 + 2) * 100) / (count * 5)).toFixed(1))
@@ -50,6 +53,7 @@ test('the unit assesses itself, states its verdict, plans what lacks, and report
   t.is((await read(governor, own)).badge.label, 'รายงานแล้ว')
   const unplanned = {label: 'มอบหมายผู้รับผิดชอบข้อปรับปรุงคุณภาพ', href: '/audit/quality/improvements'}
   t.true((await read(chief, '/')).awaits.some(isLike(unplanned)))
+  t.regex(await rowOpening(chief.client, `${page.actions[0].href}/plan`), /ทบทวนกฎบัตรในเดือนกันยายน/)
   t.like(await read(chief, own), {actions: [{badge: {label: 'ยังไม่มีผู้รับผิดชอบ'}}]})
   t.regex((await read(chief, own)).lead, /โปรดระบุผู้รับผิดชอบ/)
   const print = await governor.client.get(`${own}/print`)

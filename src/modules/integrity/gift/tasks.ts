@@ -29,7 +29,7 @@ export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
         ...(form && {form: `${giftPath(gift.id)}/${form}`, isFromPaper: form === 'paper-decision'}),
         ...(key === 'decide' && {notice: key, kind: 'request'}),
       })
-    if (gift.state === 'decided' && may('report')) add(gift.ruling ?? '')
+    if (gift.state === 'decided' && may('report')) add(gift.ruling ?? '', 'settlement')
     if (gift.state === 'reported' && may('decide')) add('decide', 'decision')
     if (gift.state === 'reported' && gift.ofGovernor === 1 && may('record'))
       add(gift.sentUpOn ? 'answer' : 'sendUp', gift.sentUpOn ? 'paper-decision' : undefined)
@@ -48,6 +48,7 @@ export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
         label: {key: `postChange.task.${key}`},
         about: {key: 'postChange.task.about', values: {name, post: change.postTaken ?? change.postLeft ?? ''}},
         href: postChangePath(id),
+        ...(key === 'declare' && {form: `${postChangePath(id)}/declaration`}),
         ...(key === 'notify' && {form: `${postChangePath(id)}/notice`}),
         ...(key === 'notify' && change.postTaken === null && {verb: {key: 'postChange.task.notifyLeft'}}),
         dueOn,

@@ -85,20 +85,21 @@ export const latestSelfAssessment = (
 const answering = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}) =>
   db
     .selectFrom('qualityAssessment')
-    .select(({fn}) => fn.countAll<number>().as('count'))
+    .select(['id', 'kind', 'fiscalYear'])
     .where('unitId', 'in', unitIds)
-    .where('state', '=', 'answering'),
+    .where('state', '=', 'answering')
+    .orderBy('id'),
 )
 
-/** How many drafts of assessors wait for an answer from these units. */
-export const countToAnswer = async (db: Reader, unitIds: readonly string[]): Promise<number> =>
-  unitIds.length === 0 ? 0 : Number((await answering(db, {unitIds}))[0]?.count)
+/** Lists the drafts of assessors that wait for an answer from these units. */
+export const listDraftsToAnswer = async (db: Reader, unitIds: readonly string[]) =>
+  unitIds.length === 0 ? [] : answering(db, {unitIds})
 
 const forHead = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}) => {
   const unscored = db.selectFrom('practiceScore').select('assessmentId').where('score', 'is', null)
   return db
     .selectFrom('qualityAssessment')
-    .select(['id', 'state'])
+    .select(['id', 'state', 'kind', 'fiscalYear'])
     .where('unitId', 'in', unitIds)
     .where((is) =>
       is.or([is.and({kind: selfKind, state: 'scoring'}).and('id', 'not in', unscored), is('state', '=', 'concluded')]),
@@ -112,7 +113,8 @@ const forHead = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly string[]}
 export const awaitingHead = async (
   db: Reader,
   unitIds: readonly string[],
-): Promise<Pick<QualityAssessmentTable, 'id' | 'state'>[]> => (unitIds.length === 0 ? [] : forHead(db, {unitIds}))
+): Promise<Pick<QualityAssessmentTable, 'id' | 'state' | 'kind' | 'fiscalYear'>[]> =>
+  unitIds.length === 0 ? [] : forHead(db, {unitIds})
 
 /** The assessed unit of each assessment, by the assessment's id. */
 export async function unitsAssessed(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {

@@ -75,9 +75,10 @@ export async function countLateActions(db: Reader, unitIds: readonly string[], t
 const unplannedActions = cachedQuery((db: Reader, {unitIds, today}: {unitIds: readonly string[]; today: Day}) =>
   db
     .selectFrom('improvementAction')
-    .select(({fn}) => fn.countAll<number>().as('count'))
+    .select(['id', 'remedy'])
     .where('unitId', 'in', unitIds)
     .where('state', '=', 'open')
+    .orderBy('id')
     .where((eb) =>
       eb.or([
         eb('ownerId', 'is', null),
@@ -87,9 +88,9 @@ const unplannedActions = cachedQuery((db: Reader, {unitIds, today}: {unitIds: re
     ),
 )
 
-/** How many improvements of these units have no day, or no owner who is still there. */
-export const countUnplannedActions = async (db: Reader, unitIds: readonly string[], today: Day): Promise<number> =>
-  unitIds.length === 0 ? 0 : Number((await unplannedActions(db, {unitIds, today}))[0]?.count)
+/** Lists the improvements of these units that have no day, or no owner who is still there. */
+export const listUnplannedActions = async (db: Reader, unitIds: readonly string[], today: Day) =>
+  unitIds.length === 0 ? [] : unplannedActions(db, {unitIds, today})
 
 /** The ids of an improvement and of the same one in earlier plans. */
 export async function lineageOf(db: Reader, row: ImprovementActionTable): Promise<string[]> {

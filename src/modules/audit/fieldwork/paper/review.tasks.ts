@@ -1,8 +1,9 @@
+import {asText} from '#services/briefing'
 import type {ReadTasks, Task} from '#services/tasks'
 import {programmePath} from '../programme/procedure.ts'
 import {preparersOf, programmeState} from '../programme/programme-review.ts'
 import {papersToReview, programmesSigned} from './to-review.store.ts'
-import {handsOf, papersPath} from './working-paper.ts'
+import {handsOf, paperPath, papersPath} from './working-paper.ts'
 
 export const reviewTasks: ReadTasks = async ({db}, {actor, ability}) => {
   const {accountId} = actor
@@ -30,6 +31,10 @@ export const reviewTasks: ReadTasks = async ({db}, {actor, ability}) => {
       label: {key: 'paper.tile.review', values: {title: some[0]?.title ?? ''}},
       about: {key: 'myWork.within', values: {title: some[0]?.title ?? ''}},
       count: some.length,
+      items: some.map((paper) => ({
+        about: asText(`${paper.reference} ${paper.paperTitle} · ${paper.title}`),
+        form: paperPath(paper),
+      })),
       href: `${papersPath(id)}?state=prepared`,
       notice: 'decide' as const,
     })),

@@ -6,17 +6,20 @@ import {matricesOf} from '../matrix/matrix.store.ts'
 import type {MatrixRow} from '../matrix/matrix.ts'
 import type {WorkingPaperTable} from './tables.ts'
 
-export type WorkingPaperToReview = Pick<WorkingPaperTable, 'engagementId' | 'hands'> & Pick<EngagementTable, 'title'>
+export type WorkingPaperToReview = Pick<WorkingPaperTable, 'id' | 'reference' | 'engagementId' | 'hands'> &
+  Pick<EngagementTable, 'title'> & {paperTitle: string}
 
 const preparedPapers = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
     .selectFrom('workingPaper')
     .innerJoin('engagement', 'engagement.id', 'workingPaper.engagementId')
     .select(['workingPaper.engagementId', 'workingPaper.hands', 'engagement.title'])
+    .select(['workingPaper.id', 'workingPaper.reference', 'workingPaper.title as paperTitle'])
     .where(rows)
     .where('workingPaper.state', '=', 'prepared')
     .where('engagement.state', 'not in', ['closed', 'cancelled'])
-    .orderBy('engagement.id'),
+    .orderBy('engagement.id')
+    .orderBy('workingPaper.referenceKey'),
 )
 
 export const papersToReview = (db: Reader, ability: Ability): Promise<WorkingPaperToReview[]> =>
