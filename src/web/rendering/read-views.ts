@@ -9,11 +9,11 @@ const tagOrMustache = /<[a-z](?:\{\{[^}]*\}\}|[^>])*>|\{\{[^}]*\}\}/g
 
 /**
  * Line ends and indentation are for the reader of a template and never reach a page, where they would put a space into
- * a Thai sentence. Between two attributes or arguments they count as one space.
+ * a Thai sentence. Inside a tag or a Handlebars expression they count as one space.
  */
 export const joinLines = (source: string): string =>
   source
-    .replace(tagOrMustache, (tag) => tag.replace(/\n *(?=[\w("])/g, ' '))
+    .replace(tagOrMustache, (tag) => tag.replace(/\n */g, ' '))
     .replace(/\n */g, '')
     .replaceAll('{{space}}', ' ')
     .replaceAll('{{lineEnd}}', '\n')

@@ -15,7 +15,7 @@ const found = (pattern: RegExp) =>
   views.flatMap(([path, source]) => [...source.matchAll(pattern)].map(([text]) => `${path}: ${text}`))
 
 test('nothing stands unescaped or unquoted in a view', (t) => {
-  t.deepEqual(found(/\{\{\{|\{\{&|\{\{~/g), [])
+  t.deepEqual(found(/\{\{\{|\{\{&|\{\{~(?!\#)/g), [])
   const unquoted = views.flatMap(([path, source]) =>
     [
       ...source

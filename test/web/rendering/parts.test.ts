@@ -22,9 +22,11 @@ const bodyOf = (table: string) => table.slice(table.indexOf('<tbody>') + 7, tabl
 test('line ends and indentation leave no space, except between attributes and between arguments', (t) => {
   t.is(joinLines('<p>\n  เรียน\n  {{name}}\n</p>\n'), '<p>เรียน{{name}}</p>')
   t.is(
-    joinLines('<a{{> aria}}\n    id="a"\n    {{#if b}} hidden{{/if}}>'),
-    '<a{{> aria}} id="a"{{#if b}} hidden{{/if}}>',
+    joinLines('<a{{> aria}}\n    id="a"\n    {{#if b}}hidden{{/if}}>'),
+    '<a{{> aria}} id="a" {{#if b}}hidden{{/if}}>',
   )
+  t.is(render('<input\n  {{#if a}}required{{/if}}>', {a: true}), '<input required>')
+  t.is(render('<input\n  {{~#if a}} required{{/if}}>', {a: false}), '<input>')
   t.is(joinLines('{{#card\n    (t "a")\n    id="b"}}'), '{{#card (t "a") id="b"}}')
   t.is(joinLines('one{{space}}\n  two{{lineEnd}}\n  three  four'), 'one two\nthree  four')
 })
