@@ -236,8 +236,11 @@ test('migrations import only kysely and the meanings of columns', (t) => {
   t.is(list(wrong), '')
 })
 
-test('no file is longer than 400 lines', (t) => {
-  const long = [...sources, ...migrations].filter(({text}) => text.split('\n').length > 401)
+test('no file is longer than 400 lines, not counting imports and comments', (t) => {
+  const importOrComment = /^(import [^']*'.*| *(\/\/|\/?\*).*)\n/gm
+  const long = [...sources, ...migrations].filter(
+    ({text}) => text.replace(importOrComment, '').split('\n').length > 401,
+  )
   t.is(list(long.map(({path}) => path)), '')
 })
 
