@@ -14,7 +14,7 @@ import {paragraphsOf} from '../paragraphs.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
 import {officeOfUnit, unitLetterheads} from '../unit/unit-directory.ts'
 import {type CertificateRow, certificateById, visibleCertificate} from './certificate.store.ts'
-import {type CertificatePayload, certificateBody, certificatePrint, certificatesPath} from './certificate.ts'
+import {certificateBody, certificatePrint, certificatesPath, readCertificatePayload} from './certificate.ts'
 
 const blank = '................'
 
@@ -55,7 +55,7 @@ export const certificateNumber = ({number, numberYear}: CertificateRow): string 
 
 /** The certificate as it was issued, even if the official's file has changed since. */
 export function certificateDocument(row: CertificateRow, back: string) {
-  const payload = JSON.parse(row.said ?? '{}') as CertificatePayload
+  const payload = row.said === null ? null : readCertificatePayload(row.said)
   const number = `${certificateNumber(row) ?? ''}${row.state === 'revoked' ? ' (ยกเลิกแล้ว)' : ''}`
   return {title: `หนังสือรับรอง ที่ ${number} ${fullName(row)}`, crumbs: [], back, number, ...payload}
 }

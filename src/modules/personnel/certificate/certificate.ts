@@ -1,6 +1,8 @@
 // A certificate (หนังสือรับรอง) confirms an official's post and service to anybody concerned, in the form that the
 // rules for official papers (งานสารบรรณ) give.
 
+import {z} from 'zod'
+import {frozenJsonReader} from '#lib'
 import {shippedBody} from '#services/documents'
 import {addDays, bahtText, type Day, formatBaht, formatDay, fullName} from '#thai'
 import {type PersonnelType, postName} from '../official/official.ts'
@@ -12,7 +14,14 @@ export const certificatesPath = '/personnel/certificates'
 export const certificatePrint = (id: string): string => `${certificatesPath}/${id}/print`
 
 /** The text of a certificate, which never changes after it is issued. */
-export type CertificatePayload = {office: string; text: string[]; givenOn: string; signature: string[]}
+const certificatePayloadSchema = z.object({
+  office: z.string(),
+  text: z.array(z.string()),
+  givenOn: z.string(),
+  signature: z.array(z.string()),
+})
+export type CertificatePayload = z.infer<typeof certificatePayloadSchema>
+export const readCertificatePayload = frozenJsonReader('certificate', certificatePayloadSchema)
 
 /** The words for each kind of staff, its service and its pay. */
 const labels: Record<PersonnelType, {is: string; serves: string; pay: string}> = {
