@@ -178,6 +178,37 @@ test('only the transaction opens transactions, and whatever fills, migrates or p
   t.is(list(wrong.map(({path}) => path)), '')
 })
 
+test('stored JSON is read with readJson, so only the listed files call JSON.parse', (t) => {
+  // Apart from the reader itself, these parse requests, uploads, backups, configuration, shipped files or values in memory.
+  const allowed = [
+    'src/app/cli/import.ts',
+    'src/app/cli/rules.ts',
+    'src/core/db/mysql/url.ts',
+    'src/core/i18n/citations.ts',
+    'src/core/i18n/terms.ts',
+    'src/core/i18n/translator.ts',
+    'src/core/rules/engine/catalogue.ts',
+    'src/example/workbook.ts',
+    'src/lib/sheets/packed-rows.ts',
+    'src/lib/stored-json.ts',
+    'src/modules/audit/fieldwork/matrix/library/library.ts',
+    'src/modules/audit/planning/schedule/undo.ts',
+    'src/modules/compliance/change/rule-files.ts',
+    'src/modules/compliance/legal-source/legal-source.ts',
+    'src/modules/duties/list/list.ts',
+    'src/modules/quality/standard/read-editions.ts',
+    'src/services/accounts/mfa/passkey.ts',
+    'src/services/backup/backup.ts',
+    'src/services/backup/existing-files.ts',
+    'src/services/backup/restore.ts',
+    'src/services/backup/sealed-file.ts',
+    'src/services/documents/withheld.ts',
+    'src/web/http/body.ts',
+    'src/web/rendering/flash.ts',
+  ]
+  t.is(list(sources.filter(({text}) => text.includes('JSON.parse')).map(({path}) => path)), list(allowed))
+})
+
 test('there is one kind of task, which modules give through one hook and one function gathers', (t) => {
   const having = (pattern: RegExp, among = sources) =>
     list(among.filter(({text}) => pattern.test(text)).map(({path}) => path))

@@ -1,6 +1,6 @@
 // Rows that are written together with an event, which says exactly what was written.
 
-import {conflict, newId, notFound} from '#lib'
+import {conflict, newId, notFound, readJson} from '#lib'
 import {corrections} from './corrections.ts'
 import {insertMany} from './db/cached-insert.ts'
 import type {Database} from './db/database.ts'
@@ -47,7 +47,7 @@ export type EventExtras = Partial<Omit<NewEvent, 'type'>>
 
 type Fields = Record<string, unknown>
 type Saying = (is: unknown, row: object) => unknown
-const listIn: Saying = (json) => JSON.parse(String(json))
+const listIn: Saying = (json) => readJson(String(json))
 const lengthOf: Saying = (text) => String(text).length
 
 /** Left out of the payload, because an event has columns of its own for these. */

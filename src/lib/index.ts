@@ -41,5 +41,5 @@ export {
 export {releasableBytes, release} from './release.ts'
 export {type Keys, keyFor, readKeys} from './secrets.ts'
 export {type Figure, partsShown, sum} from './small-numbers.ts'
-export {frozenJsonReader, type Json, readJson} from './stored-json.ts'
+export {type AcceptedBy, frozenJsonReader, type Json, readJson} from './stored-json.ts'
 export {hashToken, newToken} from './tokens.ts'

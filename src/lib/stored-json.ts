@@ -1,6 +1,6 @@
 // Reads JSON that Mukda itself has stored, such as a column, a job's result or the content of a signed document.
 // JSON that comes from a request or an uploaded file is validated by the code that receives it.
-import type {ZodType} from 'zod'
+import type {input, ZodType} from 'zod'
 
 declare const contentType: unique symbol
 
@@ -37,3 +37,9 @@ export function frozenJsonReader<T>(name: string, schema: ZodType<T, T>): (json:
     return content
   }
 }
+
+/**
+ * The type `Written` itself, which compiles only if the schema accepts every value of that type. Use it where the
+ * writer's type cannot be derived from the schema, such as a frozen copy of a table's row.
+ */
+export type AcceptedBy<Schema extends ZodType, Written extends input<Schema>> = Written

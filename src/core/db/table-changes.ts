@@ -1,6 +1,6 @@
 // Every commit says in `table_change` which tables it wrote, so that all processes learn of it, also on a cluster.
 import {CompiledQuery, type DatabaseConnection, sql} from 'kysely'
-import {newId} from '#lib'
+import {newId, readJson} from '#lib'
 import {markReusable} from './cached-texts.ts'
 import type {Writer} from './database.ts'
 import {changesTable} from './statement-tables.ts'
@@ -39,7 +39,7 @@ export function tableChanges({read, overwriting, isUnavailable}: Access) {
         [id],
       )
       if (!row) return false
-      const byTable: Row['byTable'] = JSON.parse(row.json)
+      const byTable = readJson<Row['byTable']>(row.json)
       for (const table in byTable) if (byTable[table] !== seen.get(id)?.byTable[table]) noteChange(table)
       seen.set(id, {serial: row.serial, byTable})
     }

@@ -1,7 +1,7 @@
 // The trail's tables: rows are added and never changed. Payloads are kept apart, so that personal data can be deleted.
 
 import {hash} from 'node:crypto'
-import {type Keys, newId, someBytes} from '#lib'
+import {type Keys, newId, readJson, someBytes} from '#lib'
 import {insertCached, insertMany} from '../db/cached-insert.ts'
 import type {Reader, Writer} from '../db/database.ts'
 import {contains} from '../db/dialect.ts'
@@ -77,7 +77,7 @@ export async function historyOf(db: Reader, subject: string, subjectId: string, 
     .orderBy('event.id', 'desc')
     .limit(limit)
     .execute()
-  return rows.map(({body, ...event}) => ({...event, payload: body === null ? null : (JSON.parse(body) as Payload)}))
+  return rows.map(({body, ...event}) => ({...event, payload: body === null ? null : readJson<Payload>(body)}))
 }
 
 export type Payload = Pick<NewEvent, 'before' | 'after' | 'reason'> & {
@@ -127,7 +127,7 @@ export async function payloadsOf(db: Reader, subject: string, subjectIds: string
     .where('event.subjectId', 'in', subjectIds)
     .orderBy('event.id')
     .execute()
-  return rows.map(({body, ...event}) => ({...event, ...(JSON.parse(body) as Payload)}))
+  return rows.map(({body, ...event}) => ({...event, ...readJson<Payload>(body)}))
 }
 
 /** What a field held before events of these types, in any record. */
@@ -140,5 +140,5 @@ export async function formerValues(db: Reader, subject: string, types: string[],
     .where('event.type', 'in', types)
     .where(({ref}) => contains(ref('eventPayload.body'), `"${field}"`))
     .execute()
-  return rows.flatMap(({body}) => (JSON.parse(body) as Payload).before?.[field] ?? [])
+  return rows.flatMap(({body}) => readJson<Payload>(body).before?.[field] ?? [])
 }

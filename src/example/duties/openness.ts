@@ -1,6 +1,7 @@
 // Openness in the example province: last year published, scored and closed; this year begun.
 
 import type {Deps, Tx} from '#core'
+import {readJson} from '#lib'
 import {itemsOf} from '#modules/duties'
 import type {ItemTable} from '#modules/duties/duty.ts'
 import {assignItems} from '#modules/duties/item/item.actions.ts'
@@ -67,7 +68,7 @@ const planned = [
 const picture = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGP4DwABAQEAsTj2FAAAAABJRU5ErkJggg=='
 
 async function publish(tx: Tx, deps: Deps, item: ItemTable, year: number): Promise<void> {
-  const checked = {version: null, met: JSON.parse(item.demands)}
+  const checked = {version: null, met: readJson(item.demands)}
   const {parts, missing} = await produce(deps, tx.db, item, year)
   // The report of gifts from before the records is on the office's own website.
   const lacksGiftReport = missing.some(({page}) => page === 'gift-report')

@@ -1,4 +1,6 @@
 // The tables of committees: who sits on them, their meetings, what was decided and its minutes.
+import type {Json} from '#lib'
+
 declare module '#core' {
   interface Database {
     committee: CommitteeTable
@@ -47,7 +49,7 @@ export type CommitteeMemberTable = Recorded & {
   name: string
   post: string | null
   ministry: string | null
-  fields: string | null
+  fields: Json<string[]> | null
   localExecutive: number | null
   otherCommittees: number | null
   replacesId: string | null
@@ -77,7 +79,7 @@ export type MeetingTable = Recorded & {
   startsAt: string
   place: string | null
   electronic: number
-  electronicControls: string | null
+  electronicControls: Json<string[]> | null
   /** The address at which members join an electronic meeting. It may hold a passcode, so no document prints it. */
   link?: string | null
   state: MeetingState
@@ -135,7 +137,7 @@ export type AgendaItemTable = Recorded & {
    * JSON: the members who attended the meeting but were out of the room for this item, as the secretary stated them.
    * Null if they follow from the times of arrival and departure.
    */
-  absentees?: string | null
+  absentees?: Json<string[]> | null
   /** The member who was chosen to preside over this item if neither chair nor vice-chair took part. */
   presiderId: string | null
   discussion: string | null
@@ -144,7 +146,7 @@ export type AgendaItemTable = Recorded & {
   sourceId: string | null
   carriedFrom: string | null
   /** JSON: the numbers of the enclosures that were withdrawn after the invitation, ascending. */
-  enclosureGaps?: string | null
+  enclosureGaps?: Json<number[]> | null
   version: number
 }
 

@@ -1,6 +1,6 @@
 import {sql} from 'kysely'
 import {cachedQuery, inBatches, insertMany, type Reader, type Tx, upsert, type Writer} from '#core'
-import {newId} from '#lib'
+import {newId, readJson} from '#lib'
 import type {Day} from '#thai'
 import type {OfRecords} from './result-list.store.ts'
 
@@ -36,7 +36,7 @@ export async function checkState(db: Reader): Promise<CheckState> {
   const [row] = await stateRows(db, {})
   if (!row) return never
   const {name: _, turn: __, law, ...state} = row
-  return {law: JSON.parse(law) as CheckState['law'], ...state}
+  return {law: readJson<CheckState['law']>(law), ...state}
 }
 
 export async function saveCheckState(db: Writer, {law, ...state}: Partial<CheckState>): Promise<void> {

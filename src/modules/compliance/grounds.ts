@@ -10,6 +10,7 @@ import {
   type Rule,
 } from '#core/rules'
 import {nothingMissing} from '#core/rules/engine'
+import {readJson} from '#lib'
 import type {Day} from '#thai'
 
 /** The reasons for a result: the numbers used, each comparison, and what was not recorded. */
@@ -40,7 +41,7 @@ export function writeGrounds(rule: Rule, {parameters, reasons, missing}: Evaluat
 
 /** The grounds as they were on the day they were found. */
 export function readGrounds(text: string, asOf: Day): Grounds {
-  const {parameters = {}, reasons = [], missing = nothingMissing} = JSON.parse(text) as Stored
+  const {parameters = {}, reasons = [], missing = nothingMissing} = readJson<Stored>(text)
   const dated = (value: Known) => (value === dayOfCheck ? asOf : value)
   return {
     parameters,

@@ -1,7 +1,14 @@
 // A form that was signed on paper is its scan. What was typed of it is incomplete, and is never shown above a signature.
 import type {Deps} from '#core'
 import {text} from '#services/approvals'
-import {type DocumentTemplate, editionOf, editionsOf, linesOfBlock, showDocument} from '#services/documents'
+import {
+  type DocumentTemplate,
+  editionOf,
+  editionsOf,
+  linesOfBlock,
+  readArchivedModel,
+  showDocument,
+} from '#services/documents'
 import {type PaperRecordTable, paperEntriesOf, scansOf} from '#services/from-paper'
 import {type Ctx, queryOf, translatorFor, wantsJson} from '#web'
 import {assessmentSubject} from './control.ts'
@@ -35,7 +42,9 @@ export async function showScannedForm(
   const editions = await editionsOf(deps.db, name, id)
   const shown = editions.find(({edition}) => edition === Number(query.edition)) ?? (drafting ? null : editions.at(-1))
   if (!shown) return false
-  const {title, back, leaves}: ArchivedModel = JSON.parse((await editionOf(deps.db, name, id, shown.edition)).model)
+  const {title, back, leaves} = readArchivedModel(
+    (await editionOf(deps.db, name, id, shown.edition)).model,
+  ) as ArchivedModel
   const entry = (await paperEntriesOf(deps.db, {subject, id})).findLast(({doneOn}) => doneOn === shown.issuedOn)
   // The secretary types only those parts of an agency's letter that go into the province's report.
   const isAgencyLetter = subject === assessmentSubject && entry && leaves[0].signature[0] === `(${entry.signer ?? ''})`

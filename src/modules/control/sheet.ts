@@ -2,7 +2,7 @@
 
 import {type Reader, type Translate, translator} from '#core'
 import {cell, type DocumentBlock, heading, lines, nameLine, shownBlocks} from '#services/approvals'
-import {type Drawn, type Note, signerNote} from '#services/documents'
+import {type Drawn, type Note, readSignatureLines, signerNote} from '#services/documents'
 import {isSourceConfirmed} from '#services/settings'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {fiveComponents} from './control.ts'
@@ -49,7 +49,7 @@ export function sheetOf(
 ): Drawn {
   const signed = {
     draft: on === null && !isUp,
-    signature: on && signature ? (JSON.parse(signature) as string[]) : [nameLine(name), post],
+    signature: on && signature ? readSignatureLines(signature) : [nameLine(name), post],
     date: on ? longDay(on) : '.'.repeat(32),
   }
   const model = {

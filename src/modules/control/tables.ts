@@ -1,3 +1,4 @@
+import type {Json} from '#lib'
 import type {Day} from '#thai'
 
 declare module '#core' {
@@ -39,7 +40,7 @@ export type ReportTable = Recorded &
     sentOn: Day | null
     letter: string | null
     /** JSON: the numbers of the ปค. forms that were sent. Null if nobody has stated them. */
-    formsSent: string | null
+    formsSent: Json<string[]> | null
   }
 
 /** One agency's ปค.4 and ปค.5. */

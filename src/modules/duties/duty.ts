@@ -1,6 +1,7 @@
 // A standing duty in one fiscal year: a list of items, each with its owner, its day and its evidence.
 import type {Role} from '#core'
 import type {Certainty} from '#core/rules'
+import type {Json} from '#lib'
 import type {Day} from '#thai'
 
 export const dutyKinds = ['ethics', 'openness', 'pmqa', 'development', 'control', 'privacy'] as const
@@ -65,7 +66,7 @@ export type ItemTable = Recorded & {
   listed: number
   title: string
   /** JSON: what it demands, as sentences. */
-  demands: string
+  demands: Json<string[]>
   /** The live page that the list offers for it, of the year so many years back. */
   page: string | null
   yearsBack: number
@@ -76,7 +77,7 @@ export type ItemTable = Recorded & {
   state: ItemState
   answer: string | null
   /** JSON: the demands that its owner found met. */
-  met: string
+  met: Json<string[]>
   doneOn: Day | null
   /** The name of the `Completion` that finishes it. */
   doneBy: string | null

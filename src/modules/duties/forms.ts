@@ -1,7 +1,7 @@
 // What the forms of this module share.
 
 import type {Deps, Translate} from '#core'
-import type {Problem} from '#lib'
+import {type Problem, readJson} from '#lib'
 import type {Day} from '#thai'
 import {type Crumb, type Ctx, field, formGroup, type Input, type Routes} from '#web'
 import {choices, problemAt} from '#web/fields'
@@ -28,7 +28,7 @@ export const ofItem = (deps: Deps, name: string, action: 'answer' | 'edit') => (
   }),
 })
 
-export const demandsOf = ({demands}: ItemTable): string[] => JSON.parse(demands)
+export const demandsOf = ({demands}: ItemTable): string[] => readJson(demands)
 
 /** The demands of an item, ticked by their places. Its value lists those that are met. */
 export function metField(demands: readonly string[]) {
@@ -43,7 +43,7 @@ export function metField(demands: readonly string[]) {
 
 /** The places of the demands that are met. */
 export function ticksOf(item: ItemTable): number[] {
-  const met: string[] = JSON.parse(item.met)
+  const met = readJson(item.met)
   return demandsOf(item).flatMap((demand, at) => (met.includes(demand) ? [at] : []))
 }
 

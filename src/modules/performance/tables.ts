@@ -1,4 +1,6 @@
 // The tables of performance agreements. For the units of values, weights and scores see `decimal.ts`.
+
+import type {Json} from '#lib'
 import type {Level, Scale} from './framework/framework.ts'
 
 declare module '#core' {
@@ -36,7 +38,7 @@ export type AgreementTable = Recorded & {
   receiverName: string
   receiverPost: string
   scale: Scale
-  periods: string
+  periods: Json<number[]>
   state: AgreementState
   edition: number
   makerSignedOn: string | null
@@ -64,7 +66,7 @@ export type IndicatorTable = Recorded & {
   weight: number
   measure: string
   direction: Direction
-  targets: string
+  targets: Json<number[]>
   periodTargets: string | null
   fraction: string | null
   rollUp: RollUp | null

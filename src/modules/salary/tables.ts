@@ -1,3 +1,4 @@
+import type {Json} from '#lib'
 import type {Day} from '#thai'
 
 declare module '#core' {
@@ -18,7 +19,7 @@ export type SalaryTableTable = Recorded & {
   validFrom: Day
   source: string
   levels: string
-  groupMaxima: string
+  groupMaxima: Json<Record<string, number>>
 }
 
 /** 'open': the figures of those who are in no order can change. 'settled': its orders are drafted. 'ordered': one of them is issued. */
@@ -48,7 +49,7 @@ export type SalaryRoundTable = Recorded & {
   publishedOn: Day | null
   sentToPayerOn: Day | null
   /** The ids of the orders that were in an earlier list for the payer, as JSON. Their arrears are not listed again. */
-  sentOrders?: string | null
+  sentOrders?: Json<string[]> | null
 }
 
 /** The people of one parent department, who share a budget. Percentages are in hundredths; `rates` is JSON. */
@@ -57,7 +58,7 @@ export type SalaryPoolTable = {
   roundId: string
   name: string
   reservePercent: number
-  rates: string
+  rates: Json<Record<string, number>>
   version: number
 }
 
@@ -82,7 +83,7 @@ export type SalaryLineTable = {
   answers: string
   /** From here to `retires` all follows from these two. */
   verdict: Verdict
-  reasons: string
+  reasons: Json<string[]>
   payroll: number
   salary: number | null
   positionType: string

@@ -1,5 +1,6 @@
 // Who may act in another's place on a day. The mandates service writes these rows.
 import {cachedQuery, type Mandate, type Office, type Reader} from '#core'
+import {readJson} from '#lib'
 import type {MandateTable} from './mandate.tables.ts'
 
 /** In force on a day: confirmed if it has to be, not ended, and within its days. */
@@ -12,9 +13,9 @@ const inForce = (db: Reader, day: string) =>
     .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', day)]))
 
 export const matterList = ({matters}: Pick<MandateTable, 'matters'>): string[] | null =>
-  matters === null ? null : (JSON.parse(matters) as string[])
+  matters === null ? null : readJson(matters)
 
-export const agencyList = ({agencies}: Pick<MandateTable, 'agencies'>): string[] => JSON.parse(agencies) as string[]
+export const agencyList = ({agencies}: Pick<MandateTable, 'agencies'>): string[] => readJson(agencies)
 
 const mandateOf = (row: MandateTable): Mandate => ({
   id: row.id,

@@ -1,4 +1,5 @@
 import type {MandateKind, Office} from '#core'
+import type {Json} from '#lib'
 
 declare module '#core' {
   interface Database {
@@ -13,10 +14,10 @@ export type MandateTable = {
   office: Office
   accountId: string
   position: string
-  matters: string | null
+  matters: Json<string[]> | null
   amountLimit: number | null
   unitId: string
-  agencies: string
+  agencies: Json<string[]>
   fromDay: string
   toDay: string | null
   orderNumber: string

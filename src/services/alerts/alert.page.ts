@@ -1,4 +1,5 @@
 import {actorText, type Deps, recordKinds, translator} from '#core'
+import {readJson} from '#lib'
 import {type Disclosed, disclosedNames} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import {type AlertTable, alertText} from './alert.ts'
@@ -12,7 +13,7 @@ export async function alertRows(deps: Deps, alerts: readonly Disclosed<AlertTabl
     const shown = (name: string) => (isSecret ? t('paperRecord.withheld') : name)
     return {
       id,
-      name: isSecret ? t('alert.secret') : alertText(JSON.parse(alert.message), t),
+      name: isSecret ? t('alert.secret') : alertText(readJson(alert.message), t),
       href: (access === 'open' && recordKinds(deps).get(subject)?.href?.(subjectId)) || null,
       under: isSecret ? t('paperRecord.askGovernor') : (names.get(subjectId) ?? null),
       cells: [

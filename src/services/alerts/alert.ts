@@ -1,10 +1,11 @@
 import type {Alert, AlertValue, DefineAbilities, Role, Translate} from '#core'
+import type {Json} from '#lib'
 import type {Day} from '#thai'
 
 /** `message`: the key and the values of its sentence, as JSON. */
 export type AlertTable = {
   id: string
-  message: string
+  message: Json<Alert>
   subject: string
   subjectId: string
   unitId: string | null

@@ -1,5 +1,6 @@
 // A token lets a program do a part of what its account may do.
 import {entity} from '#core'
+import {type Json, readJson} from '#lib'
 import {addDays, type Day} from '#thai'
 
 declare module '#core' {
@@ -16,7 +17,7 @@ export type TokenTable = {
   accountId: string
   name: string
   /** A list, as JSON. */
-  areas: string
+  areas: Json<string[]>
   access: (typeof accesses)[number]
   lastDay: Day
   lastUsedAt: string | null
@@ -43,7 +44,7 @@ export const longestName = 60
 export const mostTokens = 20
 export const usualLastDay = (today: Day): Day => addDays(today, 90)
 
-export const areasIn = ({areas}: Pick<TokenTable, 'areas'>): string[] => JSON.parse(areas)
+export const areasIn = ({areas}: Pick<TokenTable, 'areas'>): string[] => readJson(areas)
 
 export function tokenState({endedAt, lastDay}: Pick<TokenTable, 'endedAt' | 'lastDay'>, today: Day) {
   if (endedAt !== null) return 'ended'

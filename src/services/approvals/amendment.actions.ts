@@ -2,7 +2,7 @@
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {lockKnownDecision, requestsToAmend, updateDecision} from './decision.store.ts'
-import {approvalKind} from './decision.ts'
+import {approvalKind, readSignedDifferences} from './decision.ts'
 import {driftOf, maxDifferences, textDifferences} from './differences.ts'
 import {maskedReason} from './remarks.ts'
 import {isSecretRequest} from './secret-paper.ts'
@@ -11,7 +11,7 @@ import type {DecisionTable} from './tables.ts'
 
 /** Differences that an earlier version stored have no column headings, and are still the same differences. */
 const withoutHeadings = (differences: string | null | undefined): string =>
-  JSON.stringify(JSON.parse(differences ?? '[]'), (name, value) => (name === 'labelled' ? undefined : value))
+  JSON.stringify(readSignedDifferences(differences ?? '[]'), (name, value) => (name === 'labelled' ? undefined : value))
 
 /** Call it before the record is changed. @throws Refusal conflict: there is nothing that it could take effect on */
 export async function acceptAsSigned(tx: Tx, deps: Deps, decision: DecisionTable, on = tx.today): Promise<void> {

@@ -2,7 +2,7 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict} from '#lib'
-import {archiveIssued, registryNumberOf} from '#services/documents'
+import {archiveIssued, readSignatureLines, registryNumberOf} from '#services/documents'
 import {assertPast, type PaperFacts, paperFields, requiredScans} from '#services/from-paper'
 import type {Day} from '#thai'
 import {mentionsName} from '#thai'
@@ -133,7 +133,7 @@ export async function correctEarlierApproval(
   const {decision, step} = await lastApproval(tx, record)
   const {doneOn: on} = facts
   const signer = facts.signer ?? step.signedByName ?? ''
-  const lines: string[] = JSON.parse(step.signature ?? '[]')
+  const lines = readSignatureLines(step.signature ?? '[]')
   const signerPost = step.capacity === 'holder' && lines.length > 2 ? (lines[1] ?? null) : null
   const {capacity, signature} = await signatureOf(tx, deps, step, {doneOn: on, signer, signerPost})
   const signed = {signedByName: signer, capacity, signature: JSON.stringify(signature)}

@@ -1,6 +1,9 @@
 // Deciding: opinions in order, then a decision. A request can be returned, with reasons, to any earlier office.
 import {createHash} from 'node:crypto'
+import {z} from 'zod'
 import type {Module} from '#core'
+import {frozenJsonReader} from '#lib'
+import {readDocumentBody} from '#services/documents'
 import type {ApprovalKind, ApprovalRequest, DocumentBlock, DocumentBody, RequestedAct} from './paper.ts'
 import type {DecisionStepTable, DecisionTable, Outcome} from './tables.ts'
 
@@ -82,8 +85,7 @@ function wordsOf(block: DocumentBlock): string {
   return block.kind === 'text' ? block.text : JSON.stringify(block)
 }
 
-export const contentOf = ({content}: Pick<DecisionTable, 'content'>): DocumentBody =>
-  JSON.parse(content) as DocumentBody
+export const contentOf = ({content}: Pick<DecisionTable, 'content'>): DocumentBody => readDocumentBody(content)
 
 /** Whether a request took effect or was noted, rather than sent back, rejected or given up. */
 export const isIssuedState = (state: DecisionTable['state']): boolean => outStates.some((each) => each === state)
@@ -91,7 +93,7 @@ export const outStates = ['approved', 'noted', 'ordered'] as const
 
 /** The names that people and units had when the request was proposed. */
 export const namesOf = ({names}: Pick<DecisionTable, 'names'>): ApprovalRequest['names'] =>
-  names === null ? undefined : (JSON.parse(names) as Record<string, string>)
+  names === null ? undefined : readFrozenNames(names)
 
 /** The step at which a request waits, if it is still open. */
 export const currentStep = (steps: readonly DecisionStepTable[]): DecisionStepTable | undefined =>
@@ -109,3 +111,12 @@ export function currentRound<S extends Pick<DecisionStepTable, 'place' | 'round'
   }
   return [...latest.values()].sort((a, b) => a.place - b.place)
 }
+
+/** Reads the names and other texts that a request froze beside its document. */
+export const readFrozenNames = frozenJsonReader('frozen names', z.record(z.string(), z.string()))
+
+/** Reads how the records differed from a document when its signature was recorded. */
+export const readSignedDifferences = frozenJsonReader(
+  'signed differences',
+  z.array(z.object({key: z.string(), values: z.record(z.string(), z.union([z.string(), z.number()])).optional()})),
+)

@@ -1,6 +1,7 @@
 // The printed request: the memorandum, what is proposed, and the slip for handwritten signatures with a link back to
 // the record.
-import {qrPicture} from '#services/documents'
+
+import {qrPicture, readSignatureLines} from '#services/documents'
 import {formatDay} from '#thai'
 import {contentOf, currentRound, decisionPath, namesOf} from './decision.ts'
 import type {PenHolder} from './holders.ts'
@@ -121,7 +122,7 @@ function slipOf(step: DecisionStepTable, names: Names, signer?: PenHolder) {
     choices: signed ? [] : choices[step.kind],
     outcome: step.outcome ? outcomeLabels[step.outcome] : null,
     words: step.words,
-    lines: signed && step.signature ? (JSON.parse(step.signature) as string[]) : expected,
+    lines: signed && step.signature ? readSignatureLines(step.signature) : expected,
     when: step.signedOn ? formatDay(step.signedOn, 'th', 'long') : null,
     how: signed ? (step.onPaper === 1 ? 'ลงนามบนกระดาษ' : 'ลงนามในระบบ') : null,
   }

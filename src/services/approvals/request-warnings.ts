@@ -2,7 +2,7 @@
 import {type Ability, type Caller, type Deps, modulesFor, type Translate, translator} from '#core'
 import type {Lang} from '#thai'
 import type {Known} from './decision.store.ts'
-import {approvalKinds, decisionPath} from './decision.ts'
+import {approvalKinds, decisionPath, readSignedDifferences} from './decision.ts'
 import {differencesNotice, differencesOf, seesDifferences} from './differences.ts'
 import {isSecretRequest} from './secret-paper.ts'
 import type {DecisionTable} from './tables.ts'
@@ -37,7 +37,7 @@ declare module '#core' {
 /** Returns the notice of how a request differs from the records, or null if they agree. */
 export async function requestDifferences(deps: Deps, ability: Ability, decision: Known, t: Translate) {
   const {id, state, version, toAmendSince, differences, isOwn} = decision
-  const signed = toAmendSince && differences ? JSON.parse(differences) : []
+  const signed = toAmendSince && differences ? readSignedDifferences(differences) : []
   const found = state === 'open' ? await differencesOf(deps, deps.db, decision) : signed
   const showsItems = found.length > 0 && (await seesDifferences(deps, ability, decision))
   const action = state === 'open' && isOwn ? `${decisionPath(id)}/update` : null

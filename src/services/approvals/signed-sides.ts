@@ -1,5 +1,6 @@
 // The signatures of all sides under a document, for the record's page and its print.
 import type {Reader} from '#core'
+import {readSignatureLines} from '#services/documents'
 import type {Day} from '#thai'
 import {stepsOf} from './decision.store.ts'
 import {currentRound} from './decision.ts'
@@ -11,6 +12,6 @@ export type SignedSide = {office: DecisionStepTable['office']; lines: string[]; 
 /** In the order of signing. */
 export async function signedSides(db: Reader, decisionId: string): Promise<SignedSide[]> {
   return currentRound(await stepsOf(db, decisionId)).flatMap(({office, outcome, signature, signedOn}) =>
-    outcome === 'sign' && signedOn ? {office, signedOn, lines: JSON.parse(signature ?? '[]') as string[]} : [],
+    outcome === 'sign' && signedOn ? {office, signedOn, lines: readSignatureLines(signature ?? '[]')} : [],
   )
 }

@@ -2,14 +2,21 @@
 // not archived as a sheet, because its text and its warnings are filtered for each reader.
 
 import type {Deps, Tx} from '#core'
+import {type AcceptedBy, frozenJsonReader} from '#lib'
 import {type Appearance, readAppearance} from '#services/documents'
 import {namesOf} from './decision.ts'
 import {currentWarnings, type Warnings} from './request-warnings.ts'
 import {isSecretRequest} from './secret-paper.ts'
+import {signedSnapshotSchema} from './signed-snapshot.schema.ts'
 import {isSupersededBySigner} from './signer-changes.ts'
 import type {DecisionTable} from './tables.ts'
 
 type SignedSnapshot = {appearance: Appearance; warnings: Warnings}
+
+export const readSignedSnapshot = frozenJsonReader<AcceptedBy<typeof signedSnapshotSchema, SignedSnapshot>>(
+  'signed snapshot',
+  signedSnapshotSchema,
+)
 
 /** An ordinary request never prints a secret warning, so it stores only that there was one. */
 function withoutSecretText(warning: Warnings['results'][number]): Warnings['results'][number] {
@@ -41,5 +48,5 @@ export async function namesWithSnapshot(
 export function signedSnapshotOf(decision: DecisionTable): SignedSnapshot | null {
   const stored = namesOf(decision)?.signedSnapshot
   const isSigned = decision.state === 'recalled' ? isSupersededBySigner(decision) : decision.state !== 'open'
-  return stored && isSigned ? JSON.parse(stored) : null
+  return stored && isSigned ? readSignedSnapshot(stored) : null
 }

@@ -1,6 +1,7 @@
 // Moves an approval on paper to a new request, after the record was corrected to what the signer wrote by hand.
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField, orNotFound} from '#lib'
+import {readSignatureLines} from '#services/documents'
 import {copyFiles, filesOfRecord, unlessUnreadable, uploadsFrom} from '#services/files'
 import {type Stake, withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
@@ -40,7 +41,7 @@ async function recordedPen({db}: Tx, deps: Deps, step: DecisionStepTable, signed
     if (signedBy ? holder.accountId === signedBy : name === signedByName) return {...answer, signer: holder.id}
   }
   // The second line of a delegate's signature is the delegate's post, followed by one word for the capacity.
-  const [, postLine = ''] = JSON.parse(step.signature ?? '[]') as string[]
+  const [, postLine = ''] = readSignatureLines(step.signature ?? '[]')
   const signerPost = postLine.replace(/ \S+$/, '')
   return {...answer, signer: typedSigner, signerName: signedByName, signerCapacity: capacity, signerPost}
 }

@@ -1,4 +1,5 @@
 import type {MandateKind, Office} from '#core'
+import type {Json} from '#lib'
 import type {Ending, RequestedAct} from './paper.ts'
 
 declare module '#core' {
@@ -23,7 +24,7 @@ export type DecisionTable = {
   amount: number | null
   content: string
   contentHash: string
-  names: string | null
+  names: Json<Record<string, string>> | null
   note: string | null
   proposedBy: string | null
   proposedByName: string

@@ -1,7 +1,7 @@
 // Backups have no table: each is logged as an event, which every later backup contains too.
 
 import type {Reader} from '#core'
-import {clockDriftMs, trustedNow} from '#lib'
+import {clockDriftMs, readJson, trustedNow} from '#lib'
 
 export const makeBackupJob = 'backup.make'
 export const backupSubject = 'Backup'
@@ -33,7 +33,7 @@ export async function recordedBackupFiles(db: Reader, limit?: number): Promise<{
     .where('event.type', '=', backupMade)
     .orderBy('event.id', 'desc')
   const rows = await (limit ? query.limit(limit) : query).execute()
-  return rows.map(({body}) => JSON.parse(body).after)
+  return rows.map(({body}) => readJson<{after: {file: string; bytes: number}}>(body).after)
 }
 
 export async function hasAllEvents(db: Reader, ids: string[]): Promise<boolean> {

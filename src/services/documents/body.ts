@@ -1,29 +1,39 @@
 // The body of an official document, as blocks that the partials of `views/partials/paper` show.
-import type {ListBlock} from '#thai'
+import {z} from 'zod'
+import {frozenJsonReader} from '#lib'
 
-export type DocumentCell = {text: string; number: boolean}
+const documentCellSchema = z.object({text: z.string(), number: z.boolean()})
+export type DocumentCell = z.infer<typeof documentCellSchema>
 
 /** The blocks of an official document. Their text is always Thai. */
-export type DocumentBlock =
-  | {kind: 'heading'; text: string}
-  | {kind: 'text'; text: string}
-  | {kind: 'labelled'; label: string; text: string}
-  | ListBlock
-  | {kind: 'facts'; rows: {label: string; value: string}[]}
-  | {kind: 'table'; head: DocumentCell[]; rows: DocumentCell[][]}
+export const documentBlockSchema = z.discriminatedUnion('kind', [
+  z.object({kind: z.literal('heading'), text: z.string()}),
+  z.object({kind: z.literal('text'), text: z.string()}),
+  z.object({kind: z.literal('labelled'), label: z.string(), text: z.string()}),
+  z.object({
+    kind: z.literal('list'),
+    items: z.array(z.object({marker: z.string(), text: z.string(), depth: z.number()})),
+  }),
+  z.object({kind: z.literal('facts'), rows: z.array(z.object({label: z.string(), value: z.string()}))}),
+  z.object({kind: z.literal('table'), head: z.array(documentCellSchema), rows: z.array(z.array(documentCellSchema))}),
+])
+export type DocumentBlock = z.infer<typeof documentBlockSchema>
 
 export const urgencies = ['urgent', 'very-urgent', 'most-urgent'] as const
 export type Urgency = (typeof urgencies)[number]
 
 /** Everything between a document's head and its signature. An approval request freezes this when it is proposed. */
-export type DocumentBody = {
-  opening: string
-  blocks: DocumentBlock[]
-  closing: string
+export const documentBodySchema = z.object({
+  opening: z.string(),
+  blocks: z.array(documentBlockSchema),
+  closing: z.string(),
   /** The text of the paper that a memorandum asks to have signed. In print its clean copy takes its place. */
-  attached?: DocumentBlock[]
-  urgency?: Urgency
-}
+  attached: z.array(documentBlockSchema).optional(),
+  urgency: z.enum(urgencies).optional(),
+})
+export type DocumentBody = z.infer<typeof documentBodySchema>
+
+export const readDocumentBody = frozenJsonReader('document body', documentBodySchema)
 
 /** The blocks for the partials. Each table cell also names its column, because on a phone a cell stands alone. */
 export const shownBlocks = (blocks: readonly DocumentBlock[]) =>

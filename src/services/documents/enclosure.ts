@@ -2,6 +2,7 @@
 import type {Deps, Reader} from '#core'
 import type {Day} from '#thai'
 import {type DocumentElement, elementsIn, hasClass, isMarked, textOf} from './elements.ts'
+import {readArchivedModel} from './frozen-content.ts'
 import {type Imprint, imprintOf} from './imprint.ts'
 import {editionOf, editionsOf} from './issued.store.ts'
 import {blankStationery, defaultsToThaiDigits, printableSheet, renderSheet} from './layout/stationery.ts'
@@ -42,7 +43,7 @@ export const lastEdition = async (db: Reader, kind: string, id: string): Promise
 /** The view model of that edition; null while there is none. */
 export async function lastModel<Model>(db: Reader, kind: string, id: string): Promise<Model | null> {
   const edition = await lastEdition(db, kind, id)
-  return edition === 0 ? null : JSON.parse((await editionOf(db, kind, id, edition)).model)
+  return edition === 0 ? null : (readArchivedModel((await editionOf(db, kind, id, edition)).model) as Model)
 }
 
 type Reading = {may?: (what: string) => boolean; fill?: Fill; withSeal?: boolean}
@@ -55,7 +56,7 @@ export async function issuedEnclosure(
   {may = () => false, fill = {}, withSeal = false}: Reading = {},
 ): Promise<Enclosure> {
   const row = await editionOf(deps.db, kind, id, await lastEdition(deps.db, kind, id))
-  const {title} = JSON.parse(row.model) as DocumentPage
+  const {title} = readArchivedModel(row.model) as DocumentPage
   const sheet = filled(row.sheet, fill, written)
   const original = await originalOf(deps.db, row.id)
   const main = withOriginalFacts(readSheet(readBy(sheet, may)), original)

@@ -14,7 +14,10 @@ export {
   type DocumentBlock,
   type DocumentBody,
   type DocumentCell,
+  documentBlockSchema,
+  documentBodySchema,
   linesOfBlock,
+  readDocumentBody,
   shownBlocks,
   shownDocument,
 } from './body.ts'
@@ -29,6 +32,7 @@ export {
   lastEdition,
   lastModel,
 } from './enclosure.ts'
+export {readArchivedLetter, readArchivedModel, readSignatureLines} from './frozen-content.ts'
 export {sealImprint} from './imprint.ts'
 export {editionOf, editionsOf, unarchivedIn} from './issued.store.ts'
 export {archiveIssued, showIssued} from './issued.ts'

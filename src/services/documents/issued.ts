@@ -7,6 +7,7 @@ import {idsOf, newId, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
 import {type Ctx, queryOf, show, translatorFor} from '#web'
 import {newElement} from './elements.ts'
+import {readArchivedModel} from './frozen-content.ts'
 import {imprintOf} from './imprint.ts'
 import {type Edition, editionOf, editionsOf, insertIssued} from './issued.store.ts'
 import {withMark} from './layout/draft-mark.ts'
@@ -29,7 +30,7 @@ import {readSheet, write, written} from './sheet-html.ts'
 import {type DocumentPage, type Note, pathWith, sendDocument, sendSheet, wantsModel} from './show-document.ts'
 import {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
 import type {IssuedDocumentTable} from './tables.ts'
-import {applyWording, type DocumentTemplate, type Named, nullIfRefused} from './template.ts'
+import {applyWording, type DocumentTemplate, nullIfRefused, readNamedRecords} from './template.ts'
 import {type Fill, filled, filledIn, modelReadBy, readBy} from './withheld.ts'
 
 type Issued = {
@@ -160,7 +161,7 @@ export async function showIssued(
   const row = await editionOf(deps.db, form.name, subjectId, edition.edition)
   if (as === 'scan') return sendScan(ctx, deps, {template: form, row, author})
   const original = await originalOf(deps.db, row.id)
-  const model = shown(modelWithRegistryNumber(JSON.parse(row.model), original))
+  const model = shown(modelWithRegistryNumber(readArchivedModel(row.model) as DocumentPage, original))
   if (wantsModel(ctx)) return show(ctx, deps, form.view, model)
   const notes = [
     ...(await originalNotes(ctx, deps, {template: form, row, author}, editions)),
@@ -184,7 +185,7 @@ export async function showIssued(
 /** Notes on the people and units that were renamed since the document was issued. */
 async function changedSince(deps: Deps, {named}: IssuedDocumentTable, t: Translate): Promise<Note[]> {
   const notes: Note[] = []
-  for (const [kind, those] of Map.groupBy(JSON.parse(named) as Named[], (each) => each.kind)) {
+  for (const [kind, those] of Map.groupBy(readNamedRecords(named), (each) => each.kind)) {
     const record = recordKinds(deps).get(kind)
     const ids = idsOf(those)
     const names = await (record?.letterheads?.(deps.db, ids) ?? record?.names?.(deps.db, ids, 'th'))

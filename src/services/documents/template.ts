@@ -1,6 +1,8 @@
 // What a module declares of a kind of document, and how the document is drawn from that declaration.
+
+import {z} from 'zod'
 import type {Caller, Deps, Reader, Tx} from '#core'
-import {type Message, Refusal} from '#lib'
+import {frozenJsonReader, type Message, Refusal} from '#lib'
 import type {Day} from '#thai'
 import {shownDocument} from './body.ts'
 import {editionsOf, type Sent} from './issued.store.ts'
@@ -12,7 +14,10 @@ import {rewordedBody} from './wording/current-wording.ts'
 import type {Wording} from './wording/wording.ts'
 
 /** Somebody or some unit that a document names; `kind` is its subject's name in abilities. */
-export type Named = {kind: string; id: string; name: string}
+const namedSchema = z.object({kind: z.string(), id: z.string(), name: z.string()})
+export type Named = z.infer<typeof namedSchema>
+
+export const readNamedRecords = frozenJsonReader('named records', z.array(namedSchema))
 
 export type Drawn<Model extends DocumentPage = DocumentPage> = {
   model: Model

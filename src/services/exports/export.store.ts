@@ -1,4 +1,5 @@
 import {type Ability, type Reader, visible} from '#core'
+import {readJson} from '#lib'
 
 /** The jobs whose file is complete and may be read. */
 export const readableExports = (db: Reader, ability: Ability) =>
@@ -14,5 +15,5 @@ export const exportKinds = (db: Reader, ids: string[]) =>
 /** The role grants with which the file was written; earlier versions did not note them. */
 export async function grantsBehind(db: Reader, id: string): Promise<string[]> {
   const job = await db.selectFrom('job').select('result').where('id', '=', id).executeTakeFirst()
-  return JSON.parse(job?.result ?? '{}').grantIds ?? []
+  return readJson<{grantIds?: string[]}>(job?.result ?? '{}').grantIds ?? []
 }

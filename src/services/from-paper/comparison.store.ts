@@ -1,17 +1,11 @@
 import {type Caller, can, canSome, type Deps, hasRole, type Reader, recordKinds} from '#core'
+import {readJson} from '#lib'
 import {actorOfAccount, holders} from '#services/accounts'
 import {isTrusted} from '#services/alerts'
 import {unlessUnreadable, wholeFile} from '#services/files'
 import {readableRecords} from '#services/history'
 import {mentionsName} from '#thai'
-import {
-  type ComparisonTable,
-  comparers,
-  type Excluded,
-  lastComparer,
-  type StoredForm,
-  usualComparers,
-} from './comparison.ts'
+import {type ComparisonTable, comparers, lastComparer, type StoredForm, usualComparers} from './comparison.ts'
 import {paperAct} from './paper-record.ts'
 import {isSamePerson} from './signer.ts'
 
@@ -26,7 +20,7 @@ export const waitingWith = (db: Reader, columns: Partial<ComparisonTable>) =>
 /** Null once it has been deleted, or if its key is lost. */
 export async function storedForm(deps: Deps, id: string): Promise<StoredForm | null> {
   const bytes = await wholeFile(deps, id).catch(unlessUnreadable)
-  return bytes && JSON.parse(Buffer.from(bytes).toString())
+  return bytes && readJson<StoredForm>(Buffer.from(bytes).toString())
 }
 
 async function readsRecord(deps: Deps, caller: Caller, row: ComparisonTable): Promise<boolean> {
@@ -36,7 +30,7 @@ async function readsRecord(deps: Deps, caller: Caller, row: ComparisonTable): Pr
 
 /** Returns the first role by which the caller could be the second person, if he is outside the typist's unit and not concerned. */
 async function comparingRole({db}: Deps, {actor, ability}: Caller, {excluded, unitId}: ComparisonTable) {
-  const {people, roles}: Excluded = JSON.parse(excluded)
+  const {people, roles} = readJson(excluded)
   if (!canSome(ability, 'compare', 'PaperRecord') || people.some((each) => isSamePerson(each, actor))) return undefined
   const isInTeam = hasRole(actor, ...roles.filter((each) => each !== lastComparer))
   const role = comparers.find(
@@ -60,7 +54,7 @@ async function candidacyOf(deps: Deps, caller: Caller, row: ComparisonTable) {
   const isClosed = row.secret === 1 && !(await readsRecord(deps, caller, row))
   const kind = row.secret ? recordKinds(deps).get(row.subject) : undefined
   if ((await kind?.concernsPerson?.(deps, caller.actor, row.subjectId)) ?? isClosed) return null
-  const {roles}: Excluded = JSON.parse(row.excluded)
+  const {roles} = readJson(row.excluded)
   const isEntitled = !isClosed && !roles.includes(role)
   return {isEntitled, rank: isEntitled && !(await hidesScans(deps, caller, row)) ? 0 : 1 + comparers.indexOf(role)}
 }
@@ -106,7 +100,7 @@ async function partIn(deps: Deps, caller: Caller, row: ComparisonTable) {
   const isAsked = candidacy !== null && (await isAskedAt(deps, caller, row, candidacy.rank))
   const mayCompare = isAsked || candidacy?.isEntitled === true
   // the head of the typist's unit follows it, since he may have to find the second person
-  const {roles}: Excluded = JSON.parse(row.excluded)
+  const {roles} = readJson(row.excluded)
   const isHead = hasRole(caller.actor, ...usualComparers.filter((role) => roles.includes(role)))
   if (!(isTypist || mayCompare || isHead)) return null
   const reads = await readsRecord(deps, caller, row)

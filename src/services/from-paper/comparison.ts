@@ -1,5 +1,6 @@
 // A form about the typist's own matter is kept as it was sent, and takes effect when a second person has compared its scan.
 import {type Deps, type Role, withEvents} from '#core'
+import type {Json} from '#lib'
 import {overseers} from '#services/alerts'
 import type {Day} from '#thai'
 import type {State} from '#web'
@@ -19,7 +20,7 @@ export type ComparisonTable = {
   digest: string
   signer: string | null
   doneOn: Day
-  excluded: string
+  excluded: Json<Excluded>
   recordedBy: string
   recordedByName: string
   recordedOn: Day

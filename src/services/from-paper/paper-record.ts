@@ -1,6 +1,6 @@
 // An act that is recorded after its day: what a module declares of it, and what is stored.
 import type {Ability, Caller, Deps, Module, Office, Reader, Translate, Tx} from '#core'
-import type {Message} from '#lib'
+import {type Json, type Message, readJson} from '#lib'
 import type {Day} from '#thai'
 import type {Consequence, Upload} from '#web'
 import type {Power, Typing} from './signer.ts'
@@ -25,7 +25,7 @@ export type PaperRecordTable = {
   signerOffice: Office | null
   unverified: number | null
   comparedByName: string | null
-  scans: string
+  scans: Json<string[]>
   recordedOn: Day
   recordedAt: string
   recordedByName: string
@@ -100,7 +100,7 @@ export const eventOf = (verb: string, {subject, subjectId, unitId}: PaperRecordT
   unitId,
 })
 
-export const scansOf = ({scans}: PaperRecordTable): string[] => JSON.parse(scans)
+export const scansOf = ({scans}: PaperRecordTable): string[] => readJson(scans)
 
 export const lateEntriesPath = '/recorded-later'
 export const ownEntriesPath = `${lateEntriesPath}/mine`

@@ -2,7 +2,7 @@
 import {stat} from 'node:fs/promises'
 import {dirname} from 'node:path'
 import {cliCommand, type Deps, pendingMigrations, translator} from '#core'
-import {hourMs} from '#lib'
+import {hourMs, readJson} from '#lib'
 import {firstInstant, lastBackup, makeBackupJob, recordedBackupFiles} from '#services/backup'
 import {causeText, lastAttempt} from '#services/jobs'
 import {bangkokDay, type Lang} from '#thai'
@@ -14,7 +14,7 @@ async function nightlyFault({db}: Deps, folder: string, lang: Lang): Promise<Ans
   const job = await lastAttempt(db, makeBackupJob)
   const why = (await folderTrouble('BACKUP_DIR', folder, lang)) ?? (job && causeText(job, translator(lang)))
   if (why) return answer(false, 'health.backup.failed', {why})
-  const {file, bytes} = JSON.parse(job?.result ?? '{}') as {file?: string; bytes?: number}
+  const {file, bytes} = readJson<{file?: string; bytes?: number}>(job?.result ?? '{}')
   if (!file || dirname(file) !== folder) return null
   const found = await stat(file).catch(() => null)
   if (!found) return answer(false, 'health.backup.gone', {file})

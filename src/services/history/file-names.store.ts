@@ -1,6 +1,7 @@
 // The trail cannot be changed, so the plain names of files that were encrypted later are left out when it is read.
 import {type SqlBool, sql} from 'kysely'
 import type {Ability, Deps, Payload, RecordKind} from '#core'
+import {readJson} from '#lib'
 
 /** Whether the files of an event's record were encrypted after it. */
 export const isSealedSince = sql<SqlBool>`exists (select 1 from event as later
@@ -21,7 +22,7 @@ function dropNames(payload: Payload | null): void {
 /** The payload of an event as its readers get it. */
 export function payloadOf(body: string | null, isSealed: number): Payload | null {
   if (body === null) return null
-  const payload = JSON.parse(body) as Payload
+  const payload = readJson<Payload>(body)
   if (Number(isSealed) === 1) dropNames(payload)
   return payload
 }

@@ -11,7 +11,7 @@ import {
   type RecordKind,
   visible,
 } from '#core'
-import {once} from '#lib'
+import {once, readJson} from '#lib'
 import {namesSealedFile, payloadOf} from './file-names.store.ts'
 import {type Reached, readableOf} from './reach.store.ts'
 import {readingTypes} from './text.ts'
@@ -195,7 +195,7 @@ export async function readStoryInstants(db: Reader, events: EventTable[]): Promi
   if (events.length === 0) return new Map()
   const ids = events.map(({id}) => id)
   const rows = await db.selectFrom('eventPayload').select(['eventId', 'body']).where('eventId', 'in', ids).execute()
-  return new Map(rows.map(({eventId, body}) => [eventId, (JSON.parse(body) as Payload).storyAt]))
+  return new Map(rows.map(({eventId, body}) => [eventId, readJson<Payload>(body).storyAt]))
 }
 
 export const subjectOfEvent = (db: Reader, id: string) =>

@@ -1,6 +1,6 @@
 // Why work failed, as far as the administrator may know it: the text of an error can quote a record, and he reads none.
 import type {Translate} from '#core'
-import type {Message} from '#lib'
+import {type Message, readJson} from '#lib'
 import type {JobTable} from './tables.ts'
 
 /** What `job.error` holds: the message for whoever asked, and after a fault its cause. */
@@ -27,7 +27,7 @@ export function causeOf(error: unknown): Message {
 /** Why the last attempt at a job failed; null if it did not. */
 export function causeText({error, accountId}: Pick<JobTable, 'error' | 'accountId'>, t: Translate): string | null {
   if (error === null) return null
-  const {key, values, cause} = JSON.parse(error) as JobError
+  const {key, values, cause} = readJson<JobError>(error)
   if (cause) return t(cause.key, cause.values)
   if (key.startsWith('job.error.')) return t(key, values)
   if (accountId !== null) return t('job.cause.toldOwner')

@@ -1,5 +1,5 @@
 import type {Reader} from '#core'
-import type {Message} from '#lib'
+import {type Message, readJson} from '#lib'
 import {progressHere} from './hold.ts'
 import type {JobState} from './job.ts'
 import {jobStanding} from './job-list.store.ts'
@@ -24,4 +24,4 @@ export async function jobProgress(db: Reader, id: string): Promise<JobProgress |
 export const isUnderWay = (job: {state: JobState} | null): boolean =>
   job?.state === 'waiting' || job?.state === 'running'
 
-const read = (json: string | null): Message | null => (json === null ? null : (JSON.parse(json) as Message))
+const read = (json: string | null): Message | null => (json === null ? null : readJson<Message>(json))

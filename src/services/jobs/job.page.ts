@@ -1,5 +1,5 @@
 import {type Translate, translator} from '#core'
-import {hasClockLeapt, type Message} from '#lib'
+import {hasClockLeapt, type Message, readJson} from '#lib'
 import {formatInstant, type Lang} from '#thai'
 import {fact} from '#web'
 import {causeText, type JobError} from './cause.ts'
@@ -14,7 +14,7 @@ const tones = {waiting: 'neutral', running: 'info', done: 'good', failed: 'atten
 
 const stateOf = (state: JobState, t: Translate) => ({word: state, label: t(`job.state.${state}`), tone: tones[state]})
 
-const read = <T>(json: string | null): T | null => (json === null ? null : (JSON.parse(json) as T))
+const read = <T>(json: string | null): T | null => (json === null ? null : readJson<T>(json))
 
 const formatMessage = (message: Message | null | undefined, t: Translate) =>
   message ? t(message.key, message.values) : null

@@ -1,6 +1,6 @@
 // Runs one job, from taking it to whatever its end is.
 import {type Caller, type Deps, modulesFor, system, tryAgain} from '#core'
-import {addMs, believedInstant, hasClockLeapt, type Message, Refusal} from '#lib'
+import {addMs, believedInstant, hasClockLeapt, type Message, Refusal, readJson} from '#lib'
 import {actorOfAccount} from '#services/accounts'
 import {causeOf, type JobError} from './cause.ts'
 import {holdJob} from './hold.ts'
@@ -38,7 +38,7 @@ async function run(deps: Deps, job: TakenJob, lease: Lease, runner: JobRunner, t
     return void (await tryAgain(() => finishJob(deps.db, lease, {}, deps.clock.now())))
   const hold = holdJob(deps, lease, taker.leaseMs, taker.closing)
   const {id} = job
-  const payload = JSON.parse(job.payload) as Record<string, unknown>
+  const payload = readJson(job.payload)
   try {
     const conclude = concludeWith(deps, lease)
     const result = await runner(deps, {id, payload, caller, progress: hold.progress, conclude, signal: hold.signal})

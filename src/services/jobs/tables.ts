@@ -1,3 +1,4 @@
+import type {Json} from '#lib'
 import type {JobState} from './job.ts'
 
 declare module '#core' {
@@ -11,7 +12,7 @@ export type JobTable = {
   id: string
   kind: string
   state: JobState
-  payload: string
+  payload: Json<Record<string, unknown>>
   result: string | null
   error: string | null
   progress: number

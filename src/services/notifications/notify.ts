@@ -1,5 +1,6 @@
 // The two jobs that notify people: soon after a change, and each morning.
 import {asReadingRequest, type Deps, inBatches, transact} from '#core'
+import {readJson} from '#lib'
 import {actorOn} from '#services/accounts'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {hasMail, mailLink, queueMail} from '#services/mail'
@@ -65,8 +66,7 @@ async function notify(deps: Deps, {caller}: JobRun, people: readonly Addressee[]
       const waiting = found.get(id)
       const {known: was = null, digestOn = null} = row ?? {}
       const choices = chosen.find(({accountId}) => accountId === id) ?? usual
-      const notice =
-        waiting && toNotify(waiting, JSON.parse(was ?? 'null') as Known | null, choices, pacesDue(morning, digestOn))
+      const notice = waiting && toNotify(waiting, readJson<Known>(was), choices, pacesDue(morning, digestOn))
       const known = notice?.known ? JSON.stringify(notice.known) : was
       if (known !== was || morning)
         await saveNotified(tx.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)

@@ -1,7 +1,7 @@
 // A sealed cookie remembers a sender's receipt code for a while. The server stores nothing about the visit.
 
 import type {Deps} from '#core'
-import {seal, unseal} from '#lib'
+import {readJson, seal, unseal} from '#lib'
 import {type Ctx, cookieOf} from '#web'
 
 const name = 'mukda_visit'
@@ -22,7 +22,9 @@ export function visitsAt({keys, clock, config}: Pick<Deps, 'keys' | 'clock' | 'c
     end: (ctx: Ctx): void => set(ctx, '; Max-Age=0'),
     of(ctx: Ctx): Visit | null {
       try {
-        const {until, ...visit} = JSON.parse(unseal(keys, `visit ${path}`, cookieOf(ctx, name) ?? ''))
+        const {until, ...visit} = readJson<Visit & {until: number}>(
+          unseal(keys, `visit ${path}`, cookieOf(ctx, name) ?? ''),
+        )
         return until > Date.parse(clock.now()) ? visit : null
       } catch {
         return null

@@ -1,7 +1,7 @@
 // What a seal knows of each event: its id and a digest that gives nothing away.
 import {hash} from 'node:crypto'
 import {type Database, eventContent, eventMac} from '#core'
-import {type Keys, openBytes, sealBytes} from '#lib'
+import {type Keys, openBytes, readJson, sealBytes} from '#lib'
 import {merkleRoot} from './merkle.ts'
 
 export type StoredEvent = Database['event']
@@ -34,7 +34,7 @@ export const encryptLeaves = (keys: Keys, number: number, leaves: readonly Leaf[
 /** Short digests by id. Null if they were damaged, or the keys were renewed since. */
 export function decryptLeaves(keys: Keys, number: number, encrypted: Uint8Array): Map<string, string> | null {
   try {
-    return new Map(JSON.parse(openBytes(keys.field, `trail seal ${number}`, encrypted).toString()))
+    return new Map(readJson<[string, string][]>(openBytes(keys.field, `trail seal ${number}`, encrypted).toString()))
   } catch {
     return null
   }

@@ -1,4 +1,5 @@
 import {actorText, type Translate} from '#core'
+import {readJson} from '#lib'
 import {type Day, formatDay} from '#thai'
 import {callout, type FormState, pageHead, type ShownForm} from '#web'
 import {definitionOf, type SettingKey} from './setting.ts'
@@ -42,7 +43,7 @@ const inForceOn = (rows: SettingTable[], day: Day) =>
 /** `rows` of one setting, latest first. */
 export function standing(key: SettingKey, rows: SettingTable[], today: Day, t: Translate) {
   const row = inForceOn(rows, today)
-  const value = row ? JSON.parse(row.value) : definitionOf(key).default
+  const value = row ? readJson(row.value) : definitionOf(key).default
   return {
     key,
     label: settingLabel(key, t),
@@ -58,7 +59,7 @@ export function standing(key: SettingKey, rows: SettingTable[], today: Day, t: T
     reason: row?.reason ?? null,
     coming: rows
       .filter(({fromDay}) => fromDay > today)
-      .map((next) => ({value: settingValue(key, JSON.parse(next.value), t), from: next.fromDay})),
+      .map((next) => ({value: settingValue(key, readJson(next.value), t), from: next.fromDay})),
   }
 }
 
@@ -72,7 +73,7 @@ export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, {
     form,
     refused: refusedCallout(state, t),
     items: rows.map((each) => ({
-      value: settingValue(key, JSON.parse(each.value), t),
+      value: settingValue(key, readJson(each.value), t),
       from: each.fromDay,
       to: each.toDay,
       by: actorText(each.setByName, each.setBy, t),

@@ -2,7 +2,7 @@
 
 import {type SelectQueryBuilder, sql} from 'kysely'
 import {cachedQuery, type Reader, type Writer} from '#core'
-import {conflict} from '#lib'
+import {conflict, readJson} from '#lib'
 import type {Day} from '#thai'
 import {bangkokDay, isDay} from '#thai'
 import {knownSettings, type SettingKey, type SettingValue} from './setting.ts'
@@ -22,7 +22,7 @@ export const storedSetting = (db: Reader, key: SettingKey, day: Day) =>
 
 /** A setting's value: the office's own, or the shipped one if there is none. */
 export const settingFrom = <K extends SettingKey>(key: K, text: string | null | undefined): SettingValue<K> =>
-  (text == null ? knownSettings[key].default : JSON.parse(text)) as SettingValue<K>
+  (text == null ? knownSettings[key].default : readJson(text)) as SettingValue<K>
 
 const stored = cachedQuery((db: Reader, {key, day}: {key: SettingKey; day: Day}) => storedSetting(db, key, day))
 

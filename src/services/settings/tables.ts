@@ -1,3 +1,5 @@
+import type {Json} from '#lib'
+
 declare module '#core' {
   interface Database {
     setting: SettingTable
@@ -13,7 +15,7 @@ type SetBy = {setBy: string | null; setByName: string; setAt: string; reason: st
 export type SettingTable = SetBy & {
   id: string
   settingKey: string
-  value: string
+  value: Json<string | number | string[]>
   fromDay: string
   toDay: string | null
   version: number

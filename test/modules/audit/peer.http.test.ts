@@ -194,7 +194,7 @@ test('a peer who was named by mistake leaves the team, unless he has signed a re
   t.is((await peer.client.get(engagement)).status, 404)
   await name(peer)
   const engagementId = idIn(engagement)
-  const signed = {id: newId(), engagementId, unitId: unit, accountId: peer.accountId, name: 'ผู้สอบทาน', content: '{}'}
+  const signed = {id: newId(), engagementId, unitId: unit, accountId: peer.accountId, name: 'ผู้สอบทาน', content: '[]'}
   const when = {signedOn: '2027-01-15', signedVersion: 1, recordedAt: '2027-01-15T03:00:00.000Z'}
   await deps.db
     .insertInto('signOff')

@@ -269,6 +269,9 @@ test('the indicators somebody answers for in a signed agreement stand on his for
   await deps.db.updateTable('indicatorResult').set({assessedValue: 650_000, assessedScore: 200_000}).execute()
   t.is(await level(), '2', 'the figure that HR assessed counts')
   const indicator = await deps.db.selectFrom('indicator').selectAll().executeTakeFirstOrThrow()
-  await report.set({scale: '1-5', progress: JSON.stringify([{indicator, result: {rollUp: 'mean'}}])}).execute()
+  const stored = await deps.db.selectFrom('indicatorResult').selectAll().executeTakeFirstOrThrow()
+  await report
+    .set({scale: '1-5', progress: JSON.stringify([{indicator, result: {...stored, rollUp: 'mean'}}])})
+    .execute()
   t.like((await scores()).parts[0].rows[0], {isOutdated: true, level: {value: ''}}, 'its sources are gone')
 })

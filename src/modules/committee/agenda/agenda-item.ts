@@ -1,5 +1,7 @@
 // An item of the agenda. The agenda has the five parts used by every office (SB-04), and items are numbered within
 // them.
+
+import {readJson} from '#lib'
 import {meetingPath} from '../meeting/meeting.ts'
 import type {AgendaItemTable, ItemState} from '../tables.ts'
 
@@ -60,7 +62,7 @@ export function itemNumbers(items: readonly Placed[]): Map<string, string> {
 
 type WithGaps = {enclosureGaps?: string | null}
 
-const gapsOf = ({enclosureGaps}: WithGaps): number[] => JSON.parse(enclosureGaps ?? '[]')
+const gapsOf = ({enclosureGaps}: WithGaps): number[] => readJson<number[]>(enclosureGaps ?? '[]')
 const enclosurePlace = (item: WithGaps, at: number) =>
   gapsOf(item).reduce((place, gap) => (gap <= place ? place + 1 : place), at + 1)
 

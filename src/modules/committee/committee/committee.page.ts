@@ -1,4 +1,5 @@
 import {can, canSome} from '#core'
+import {readJson} from '#lib'
 import {type History, historyModel} from '#services/history'
 import {addDays, type Day, formatDay} from '#thai'
 import {callout, fact, formModel, type PageReader, type Panel, pageHead, withQuery} from '#web'
@@ -128,7 +129,7 @@ function groupOf(count: SeatCount, keeps: string | null, {t}: PageReader) {
 
 function memberOf(member: Seated, {seats}: CommitteeRead, keeps: string | null, {today, t}: PageReader) {
   const seat = seats.find(({id}) => id === member.id) as CommitteeMemberTable
-  const fields = seat.fields === null ? [] : (JSON.parse(seat.fields) as string[])
+  const fields = seat.fields === null ? [] : readJson(seat.fields)
   const own = keeps ? `${keeps}/members/${seat.id}` : null
   const isOver = seat.toDay !== null && seat.toDay < today
   return {

@@ -1,7 +1,7 @@
 // The facts about committees that the rules look at, read for many committees at once.
 import {can} from '#core'
 import {occurrenceFacts, type RuleSubject, type Subject} from '#core/rules'
-import {idsOf} from '#lib'
+import {idsOf, readJson} from '#lib'
 import {addDays, type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {allCommittees} from './committee.store.ts'
@@ -139,9 +139,7 @@ export function factsOf(
     ...(chair ? {chairRole: chair.office === 'governor' || chair.office === 'inspector' ? chair.office : 'other'} : {}),
     viceChairs: as('vice-chair').length,
     experts: experts.length,
-    expertFields: [
-      ...new Set(experts.flatMap(({fields}) => (fields === null ? [] : (JSON.parse(fields) as string[])))),
-    ],
+    expertFields: [...new Set(experts.flatMap(({fields}) => (fields === null ? [] : readJson(fields))))],
     expertsFromCivilServiceHere: experts.filter(({officialId}) => civilServants.has(officialId ?? '')).length,
     officials: elected.length,
     ...(ministries.length === elected.length

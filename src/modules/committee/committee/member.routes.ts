@@ -1,5 +1,5 @@
 import type {Ability, Deps, Reader, Translate} from '#core'
-import {invalidField, once} from '#lib'
+import {invalidField, once, readJson} from '#lib'
 import {directoryOn, officeHolders, postsFound} from '#modules/personnel'
 import {receiving, sendExample, tableUpload} from '#services/imports'
 import {type Day, fullName} from '#thai'
@@ -212,7 +212,7 @@ function seatRoutes(router: Routes, deps: Deps): void {
       ...seat,
       inspector: seat.office === 'inspector',
       accountName: seatingOf(seat).way === 'person' ? await accountNameOf(deps.db, seat.accountId) : null,
-      fields: JSON.parse(seat.fields ?? '[]'),
+      fields: readJson(seat.fields ?? '[]'),
       localExecutive: seat.localExecutive === null ? null : seat.localExecutive === 1 ? 'yes' : 'no',
     }),
     check: checkTerm,

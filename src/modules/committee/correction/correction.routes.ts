@@ -1,5 +1,5 @@
 import type {Deps, Reader, Translate} from '#core'
-import {conflict, idsOf} from '#lib'
+import {conflict, idsOf, readJson} from '#lib'
 import {bangkokMinute} from '#thai'
 import {type Ctx, correctionForm, correctionReason, formGroup, type Routes, withdrawalForm} from '#web'
 import {itemPlaces, partiesOf} from '../agenda/agenda-item.store.ts'
@@ -92,7 +92,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     ...correctionForm(deps, controlsCorrection),
     fields: controlsFields,
     messages: 'meeting',
-    values: (row) => ({controls: JSON.parse(row.electronicControls ?? '[]')}),
+    values: (row) => ({controls: readJson(row.electronicControls ?? '[]')}),
   })
   meetingForm('reopening', {
     path: `${meetingPath(':id')}/reopening`,

@@ -1,6 +1,6 @@
 // The pages of meetings, the forms that plan, call, postpone and cancel one, and a member's reply.
 import {canSome, type Deps, translator} from '#core'
-import {conflict, forbidden, notFound} from '#lib'
+import {conflict, forbidden, notFound, readJson} from '#lib'
 import {
   draftCallout,
   duplicateNumberQuestions,
@@ -120,7 +120,7 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     requireOpen: requireDraft,
     fields: meetingFields,
     merges: true,
-    values: (row) => ({...row, controls: JSON.parse(row.electronicControls ?? '[]')}),
+    values: (row) => ({...row, controls: readJson(row.electronicControls ?? '[]')}),
     version: (row) => row.version,
     questions: (row, {heldOn}) => (heldOn === row.heldOn ? [] : pastDayQuestions(deps, heldOn)),
     run: (tx, {id}, input, {version}) => changeMeeting(tx, id, {...input, version}),
@@ -197,7 +197,7 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
       letter: row.noticeLetter,
       sentOn: row.noticeSentOn,
       manner: row.electronic === 1 ? 'electronic' : 'room',
-      controls: JSON.parse(row.electronicControls ?? '[]'),
+      controls: readJson(row.electronicControls ?? '[]'),
     }),
     flash: (isMoved) => ({key: isMoved ? 'meeting.correction.said' : 'meeting.correction.letterOnly'}),
   })

@@ -1,6 +1,6 @@
 import {can} from '#core'
 import {fullBatch, type RuleSubject, type Subject} from '#core/rules'
-import {idsOf} from '#lib'
+import {idsOf, readJson} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import {kindOn} from '../committee/committee-kind.ts'
 import {confirmationDays} from '../from-paper/past-meeting.store.ts'
@@ -89,7 +89,7 @@ function completionDate({completedOn, minutesBegunAt, lastReplyAt}: HeldMeeting,
 }
 
 function controlsOf({electronic, electronicControls: controls}: HeldMeeting) {
-  const there = controls === null ? [] : (JSON.parse(controls) as string[])
+  const there = controls === null ? [] : readJson(controls)
   return {
     electronic: electronic === 1,
     procurementItem: electronic === 1 && !there.includes('no-procurement'),

@@ -1,7 +1,9 @@
 // The minutes in the layout of form 11 of the Regulation on Correspondence (SB-01, SB-03), drawn from the meeting's
 // records.
 import {createHash} from 'node:crypto'
+import {z} from 'zod'
 import {translator} from '#core'
+import {frozenJsonReader} from '#lib'
 import {afterLabel, bangkokMinute, formatDay} from '#thai'
 import {namesTyped, parts} from '../agenda/agenda-item.ts'
 import {isOut} from '../agenda/recusal.ts'
@@ -94,27 +96,36 @@ function courseOf(file: MeetingFile, guests: string | null) {
   }
 }
 
-export type MinutesItem = {itemId: string; title: string; paragraphs: string[]; resolution: string[]}
+const minutesItemSchema = z.object({
+  itemId: z.string(),
+  title: z.string(),
+  paragraphs: z.array(z.string()),
+  resolution: z.array(z.string()),
+})
+export type MinutesItem = z.infer<typeof minutesItemSchema>
 
 /** The content of the paper. Items are kept apart so that those hidden from a reader can be left out. */
-export type MinutesDocument = {
-  title: string
-  number: string
-  when: string
-  where: string
-  present: string[]
-  absent: string[]
-  attending: string[]
-  begins: string
+const minutesDocumentSchema = z.object({
+  title: z.string(),
+  number: z.string(),
+  when: z.string(),
+  where: z.string(),
+  present: z.array(z.string()),
+  absent: z.array(z.string()),
+  attending: z.array(z.string()),
+  begins: z.string(),
   /** Who presided, the quorum and the order taken. Older minutes lack it. */
-  course?: string[]
-  opening: string | null
-  parts: {heading: string; items: MinutesItem[]}[]
-  closing: string | null
-  ends: string
-  takenBy: string
-  checkedBy: string | null
-}
+  course: z.array(z.string()).optional(),
+  opening: z.string().nullable(),
+  parts: z.array(z.object({heading: z.string(), items: z.array(minutesItemSchema)})),
+  closing: z.string().nullable(),
+  ends: z.string(),
+  takenBy: z.string(),
+  checkedBy: z.string().nullable(),
+})
+export type MinutesDocument = z.infer<typeof minutesDocumentSchema>
+
+export const readMinutesDocument = frozenJsonReader('minutes document', minutesDocumentSchema)
 
 export type Recorded = {file: MeetingFile; minutes: MinutesTable; ballots: BallotTable[]; tasks: ResolutionTaskTable[]}
 
@@ -223,7 +234,7 @@ export const hashOfMinutes = (document: string): string => createHash('sha256').
 
 /** The minutes as they were confirmed, without the items that this reader may not see. */
 export function confirmedMinutes(document: string, readable: ReadonlySet<string>): MinutesDocument {
-  const stored = JSON.parse(document) as MinutesDocument
+  const stored = readMinutesDocument(document)
   return {
     course: [],
     ...stored,

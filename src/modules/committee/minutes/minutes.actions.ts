@@ -27,7 +27,7 @@ import {
   visibleMinutes,
 } from './minutes.store.ts'
 import {minutesSubject} from './minutes.ts'
-import {drawMinutes, hashOfMinutes, headOfMinutes, type MinutesDocument} from './minutes-document.ts'
+import {drawMinutes, hashOfMinutes, headOfMinutes, readMinutesDocument} from './minutes-document.ts'
 
 export const minutesFields = {
   guests: field.textarea(8000, {help: 'minutes.field.guestsHelp', optional: true}),
@@ -117,7 +117,7 @@ async function editableMinutes(tx: Tx, meetingId: string, version: number | null
 
 export async function editMinutes(tx: Tx, meetingId: string, {version, ...input}: MinutesInput): Promise<void> {
   const {row} = await editableMinutes(tx, meetingId, version)
-  const sent: MinutesDocument | null = JSON.parse(row.document ?? 'null')
+  const sent = row.document === null ? null : readMinutesDocument(row.document)
   const staff = sent?.attending.filter((line) => !namesTyped(row.guests).includes(line)) ?? []
   const document =
     sent && JSON.stringify({...sent, ...headOfMinutes(input), attending: [...staff, ...namesTyped(input.guests)]})

@@ -4,7 +4,7 @@ import {itemSubject} from '../agenda/agenda-item.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import type {MinutesTable} from '../tables.ts'
 import {wholeMinutes} from './minutes.actions.ts'
-import type {MinutesDocument} from './minutes-document.ts'
+import {readMinutesDocument} from './minutes-document.ts'
 
 /** A download, a letter or the answer to a task changes nothing that minutes say. */
 const corrects =
@@ -24,7 +24,7 @@ export const redrawChanged =
     for (const minutes of await sentMinutes(tx.db, itemIds, meetingIds)) {
       const now = await wholeMinutes(tx, deps, minutes)
       const drawn = new Map(now.parts.flatMap(({items}) => items.map((item) => [item.itemId, item])))
-      const sent = JSON.parse(minutes.document ?? '') as MinutesDocument
+      const sent = readMinutesDocument(minutes.document ?? '')
       const changed = (itemId: string) => (itemIds.includes(itemId) ? drawn.get(itemId) : undefined)
       const parts = sent.parts.map((part) => ({...part, items: part.items.map((item) => changed(item.itemId) ?? item)}))
       const was = (verb: string) => idsOf(verb).includes(minutes.meetingId)

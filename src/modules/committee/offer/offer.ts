@@ -1,5 +1,6 @@
 // เรื่องที่เสนอเข้าที่ประชุม: records that other departments put before a committee and its secretary takes up.
 import type {Module} from '#core'
+import {readJson} from '#lib'
 import type {Concerned, OfferKind} from '#services/agenda-offers'
 import {meetingsPath} from '../meeting/meeting.ts'
 import type {OfferState, OfferTable} from './tables.ts'
@@ -14,7 +15,7 @@ export const offerTones = {
   withdrawn: 'neutral',
 } as const satisfies Record<OfferState, string>
 
-export const concernedIn = ({concerned}: Pick<OfferTable, 'concerned'>): Concerned[] => JSON.parse(concerned)
+export const concernedIn = ({concerned}: Pick<OfferTable, 'concerned'>): Concerned[] => readJson(concerned)
 
 /** The kinds of record that can be put before a committee, by the name of their subject. */
 export const offerKinds = (modules: readonly Module[]): Map<string, OfferKind> =>

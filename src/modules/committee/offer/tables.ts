@@ -1,3 +1,5 @@
+import type {Json} from '#lib'
+import type {Concerned} from '#services/agenda-offers'
 import type {Recorded} from '../tables.ts'
 
 declare module '#core' {
@@ -25,7 +27,7 @@ export type OfferTable = Recorded & {
   secrecy: string
   /** 1 if the record's attachments become papers of the item. */
   withFiles: number | null
-  concerned: string
+  concerned: Json<Concerned[]>
   note: string | null
   state: OfferState
   itemId: string | null

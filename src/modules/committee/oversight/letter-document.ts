@@ -1,6 +1,6 @@
 // The facts of a letter's document that pages and reports show beside its recorded text.
 import type {Reader} from '#core'
-import {editionOf, editionsOf, lastModel, originalOf} from '#services/documents'
+import {editionOf, editionsOf, lastModel, originalOf, readArchivedModel} from '#services/documents'
 import {type LetterDocument, letterDocumentKind} from './letter.ts'
 
 /** As on the print page, a corrected edition without an original refers to the last edition that has one. */
@@ -31,6 +31,8 @@ export async function withDocuments<Letter extends {id: string}>(db: Reader, let
 export async function wasReaddressed(db: Reader, letterId: string): Promise<boolean> {
   const addressees = new Set<string>()
   for (const {edition} of await editionsOf(db, letterDocumentKind, letterId))
-    addressees.add(JSON.parse((await editionOf(db, letterDocumentKind, letterId, edition)).model).to)
+    addressees.add(
+      (readArchivedModel((await editionOf(db, letterDocumentKind, letterId, edition)).model) as {to: string}).to,
+    )
   return addressees.size > 1
 }

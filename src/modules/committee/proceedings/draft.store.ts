@@ -2,7 +2,7 @@
 // encrypted, because it can hold the discussion of a secret item.
 import {z} from 'zod'
 import type {Reader, Writer} from '#core'
-import {type Keys, newId, seal, unseal} from '#lib'
+import {type Keys, newId, readJson, seal, unseal} from '#lib'
 
 declare module '#core' {
   interface Database {
@@ -31,7 +31,7 @@ export async function readDraft(db: Reader, keys: FieldKey, owner: Owner): Promi
     .executeTakeFirst()
   if (!row) return null
   try {
-    return draftSchema.parse(JSON.parse(unseal(keys, purpose, row.valuesSealed)))
+    return draftSchema.parse(readJson(unseal(keys, purpose, row.valuesSealed)))
   } catch {
     return null
   }

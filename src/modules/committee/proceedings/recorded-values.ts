@@ -1,7 +1,7 @@
 // The values with which the page of the proceedings opens: what is recorded, and Mukda's proposals for the rest.
 import {hash} from 'node:crypto'
 import {translator} from '#core'
-import {idsOf} from '#lib'
+import {idsOf, readJson} from '#lib'
 import {bangkokMinute} from '#thai'
 import {field} from '#web'
 import {isOut} from '../agenda/recusal.ts'
@@ -46,7 +46,7 @@ function meetingValues(proceedings: Proceedings): Values {
     ended: timeOf(row.endedAt),
     place: row.place ?? '',
     electronic: row.electronic === 1 ? 'yes' : '',
-    controls: JSON.parse(row.electronicControls ?? '[]') as string[],
+    controls: readJson(row.electronicControls ?? '[]'),
     presider: meetingPresiderId(proceedings) ?? '',
     guests: minutes?.guests ?? '',
     takenBy: minutes?.takenBy ?? '',

@@ -1,5 +1,6 @@
 // Who is in the room, who presides, and whether there is a quorum at this moment and for this item.
 
+import {readJson} from '#lib'
 import {isOut} from '../agenda/recusal.ts'
 import {kindOn} from '../committee/committee-kind.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
@@ -79,7 +80,7 @@ export function takingPart({seats, stays}: Room, recusals: readonly Exclusion[])
 type ClosedItem = Pick<AgendaItemTable, 'id' | 'closedAt' | 'absentees'>
 
 export const statedAbsentees = ({absentees}: Pick<AgendaItemTable, 'absentees'>): string[] | null =>
-  absentees ? (JSON.parse(absentees) as string[]) : null
+  absentees ? readJson(absentees) : null
 
 /** The room during an item: as the secretary stated it, or else as it was when the item was closed. */
 export function roomDuring<R extends Room>(room: R, item: ClosedItem): R {

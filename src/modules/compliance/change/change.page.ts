@@ -1,5 +1,6 @@
 import {can, type Deps, type Translate} from '#core'
 import {outcomeName} from '#core/rules/engine'
+import {readJson} from '#lib'
 import {decisionPath, decisionsOf, knownDecision} from '#services/approvals'
 import {filesFor} from '#services/files'
 import {timelineFor} from '#services/history'
@@ -100,7 +101,7 @@ export async function changePage(ctx: Ctx, deps: Deps, change: RuleChangeTable) 
     lead: t(`ruleChange.kind.${kind}`),
     badge: changeBadge(deps, change, t),
     warning: warnings && {tone: 'attention', text: null, ...warnings},
-    again: keeps && state === 'withdrawn' ? withQuery(JSON.parse(change.typed).path, {copy: id}) : null,
+    again: keeps && state === 'withdrawn' ? withQuery(readJson(change.typed).path, {copy: id}) : null,
     menu: [
       before ? link('toRule', paths.rule(ruleId), 'scale') : [],
       request && (await knownDecision(deps.db, caller.ability, request.id))

@@ -1,5 +1,6 @@
 // A change that the office makes to the rules. It counts once a second person has approved it.
 import type {Bilingual, RuleCase, RuleFile} from '#core/rules'
+import {readJson} from '#lib'
 import type {Day, Lang} from '#thai'
 import type {RuleChangeTable} from './tables.ts'
 
@@ -24,14 +25,13 @@ export type Edit =
 /** A change in words, as they were when it was drafted. */
 export type Summary = Record<Lang, {title: string; lines: string[]}>
 
-export const editOf = ({content}: Pick<RuleChangeTable, 'content'>): Edit => JSON.parse(content)
-export const summaryOf = ({summary}: Pick<RuleChangeTable, 'summary'>, lang: Lang) =>
-  (JSON.parse(summary) as Summary)[lang]
+export const editOf = ({content}: Pick<RuleChangeTable, 'content'>): Edit => readJson<Edit>(content)
+export const summaryOf = ({summary}: Pick<RuleChangeTable, 'summary'>, lang: Lang) => readJson<Summary>(summary)[lang]
 
 /** A breach that a change removes. `name` is null where the paper may not say whose it is. */
 export type Removed = {key: string; missed: boolean; name: {label: string; unit: string} | null}
 
-export const removedBy = ({removes}: RuleChangeTable): Removed[] => JSON.parse(removes ?? '[]')
+export const removedBy = ({removes}: RuleChangeTable): Removed[] => readJson<Removed[]>(removes ?? '[]')
 
 /** Whether it can excuse what was done before a day. An imported file replaces all versions of its rule. */
 export const reachesBack = ({kind, fromDay}: RuleChangeTable, day: Day): boolean =>

@@ -1,6 +1,6 @@
 // Who may change which rule, and what the forms of all changes share.
 import {can, type Deps, type Role} from '#core'
-import {forbidden} from '#lib'
+import {forbidden, readJson} from '#lib'
 import {type Ctx, queryOf} from '#web'
 import {provinceUnit} from '../office-parameter.store.ts'
 import {ruleSubjectsOf} from '../rule-subject.ts'
@@ -29,7 +29,7 @@ export const typedIn = ({path, state}: Ctx) => ({path, values: state.body})
 export async function copiedValues(ctx: Ctx, {db}: Deps): Promise<object | null> {
   const {copy} = queryOf(ctx)
   const change = copy ? await ruleChanges.one(db, ctx.state.caller.ability, copy) : null
-  return change ? JSON.parse(change.typed).values : null
+  return change ? readJson(change.typed).values : null
 }
 
 type Wording = {title: string; titleEn: string | null; remedy: string; remedyEn: string | null}

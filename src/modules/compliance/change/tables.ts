@@ -1,5 +1,6 @@
 import type {Role} from '#core'
 import type {Outcome} from '#core/rules'
+import type {Json} from '#lib'
 import type {Day} from '#thai'
 import type {OfResult} from '../tables.ts'
 
@@ -23,7 +24,7 @@ export type RuleChangeTable = {
   /** JSON: the `Summary`. */
   summary: string
   /** JSON: the form's address and values, from which a withdrawn draft is begun again. */
-  typed: string
+  typed: Json<{path: string; values: Record<string, unknown>}>
   /** Of the shipped rule when this was drafted; null where there is none. */
   shippedFingerprint: string | null
   reason: string

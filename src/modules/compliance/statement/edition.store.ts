@@ -1,6 +1,6 @@
 import {cached, entity, namesFrom, type Reader, rowById, type SqlCondition, translator, type Writer} from '#core'
 import {editionPath, editionTitle, statementAbilities, statementSubject} from './edition.ts'
-import type {Tally} from './statement.ts'
+import {readFrozenTally, type Tally} from './statement.ts'
 
 export const statementEditions = entity('complianceStatement', {
   subject: statementSubject,
@@ -33,5 +33,5 @@ export async function frozenSecretTallies(db: Reader, statementId: string, visib
     .where('statementId', '=', statementId)
     .where(visible)
     .execute()
-  return rows.map(({tally}) => JSON.parse(tally))
+  return rows.map(({tally}) => readFrozenTally(tally))
 }

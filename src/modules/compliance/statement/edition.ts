@@ -1,6 +1,6 @@
 // An edition of the office's statement of compliance. A year has one statement, and each correction is a new edition.
 import type {DefineAbilities, Translate} from '#core'
-import {conflict} from '#lib'
+import {conflict, readJson} from '#lib'
 import {proposerActions} from '#services/approvals'
 import type {Day} from '#thai'
 import {paths} from '../addresses.ts'
@@ -55,7 +55,7 @@ export const statementSubject = 'ComplianceStatement'
 export const statementMatter = 'compliance-statement'
 export const editionPath = (id: string): string => `/compliance/statements/${id}`
 
-export const remediesOf = ({remedies}: Written): Remedies => JSON.parse(remedies ?? '{}')
+export const remediesOf = ({remedies}: Written): Remedies => readJson<Remedies>(remedies ?? '{}')
 
 export const editionTitle = ({fiscalYear: year, edition}: Pick<Edition, 'fiscalYear' | 'edition'>, t: Translate) =>
   edition > 1 ? t('statement.laterTitle', {year, edition}) : t('statement.title', {year})

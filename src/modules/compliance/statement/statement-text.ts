@@ -1,6 +1,10 @@
 // Writes the Thai text of the office's statement, of its secret annex and of a reader's extract.
+
+import {z} from 'zod'
 import {translator} from '#core'
+import {frozenJsonReader} from '#lib'
 import {cell, type DocumentBlock, figure, heading, labelled, lines, text} from '#services/approvals'
+import {documentBlockSchema} from '#services/documents'
 import {formatNumber} from '#thai'
 import {remediesOf, type Written} from './edition.ts'
 import {
@@ -16,7 +20,15 @@ import {type Counts, type Figures, failureColumns, removalLine, ruleColumns} fro
 const t = translator('th')
 
 /** `summary` begins page one, `details` follow it above the signature, and `annex` is printed in landscape. */
-export type StatementText = {office: string; summary: DocumentBlock[]; details: DocumentBlock[]; annex: DocumentBlock[]}
+const statementTextSchema = z.object({
+  office: z.string(),
+  summary: z.array(documentBlockSchema),
+  details: z.array(documentBlockSchema),
+  annex: z.array(documentBlockSchema),
+})
+export type StatementText = z.infer<typeof statementTextSchema>
+
+export const readStatementText = frozenJsonReader('statement text', statementTextSchema)
 
 const withDoubt = (title: string, {doubt}: RuleLine) => (doubt ? `${title} (${doubt})` : title)
 

@@ -10,7 +10,7 @@ import {
   shownBlocks,
   stepsOf,
 } from '#services/approvals'
-import type {DocumentTemplate} from '#services/documents'
+import {type DocumentTemplate, readSignatureLines} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {paths} from '../addresses.ts'
 import {unitNames} from '../result-list.store.ts'
@@ -19,8 +19,8 @@ import {editionById} from './edition.store.ts'
 import {type Edition, editionPath, editionTitle, statementMatter, statementSubject} from './edition.ts'
 import {readOfficeFigures} from './figures.ts'
 import {compareFigures} from './rule-report.ts'
-import {countTallies, type Figures, removalLine, totalsOf} from './statement.ts'
-import {type StatementText, writeStatement} from './statement-text.ts'
+import {countTallies, type Figures, readStatementFigures, removalLine, totalsOf} from './statement.ts'
+import {readStatementText, type StatementText, writeStatement} from './statement-text.ts'
 
 const t = translator('th')
 
@@ -63,11 +63,13 @@ export function statementSheet(figures: Figures, {office, summary, details, anne
 
 /** The figures as they were proposed or, for a draft, as they are today. */
 export const figuresOfEdition = async (deps: Deps, db: Reader, {figures, fiscalYear}: Edition): Promise<Figures> =>
-  figures ? JSON.parse(figures) : readOfficeFigures(deps, db, fiscalYear)
+  figures ? readStatementFigures(figures) : readOfficeFigures(deps, db, fiscalYear)
 
 /** Lists how today's records differ from the frozen figures of an edition. A draft has no differences. */
 export const differencesFromRecords = async (deps: Deps, db: Reader, row: Edition, lang: 'th' | 'en') =>
-  row.figures ? compareFigures(JSON.parse(row.figures), await readOfficeFigures(deps, db, row.fiscalYear), lang) : []
+  row.figures
+    ? compareFigures(readStatementFigures(row.figures), await readOfficeFigures(deps, db, row.fiscalYear), lang)
+    : []
 
 export async function governorSignature(deps: Deps, db: Reader, unitId: string): Promise<string[]> {
   return [
@@ -80,14 +82,14 @@ async function signatureOf(deps: Deps, db: Reader, {id, state, unitId}: Edition)
   const [request] = state === 'signed' ? await decisionsOf(db, statementSubject, id) : []
   const step = request && (await stepsOf(db, request.id)).findLast(({outcome}) => outcome === 'approve')
   if (!step?.signature) return governorSignature(deps, db, unitId)
-  return [...JSON.parse(step.signature), ...(step.onPaper === 1 ? [] : ['ลงนามในระบบ'])]
+  return [...readSignatureLines(step.signature), ...(step.onPaper === 1 ? [] : ['ลงนามในระบบ'])]
 }
 
 async function editionSheet(deps: Deps, db: Reader, row: Edition, signature: string[]) {
   const {id, edition, document, unitId, signedOn, recordedByName: author} = row
   const figures = await figuresOfEdition(deps, db, row)
   const text = document
-    ? JSON.parse(document)
+    ? readStatementText(document)
     : writeStatement(figures, row, (await officeNames(deps, db, unitId)).office)
   const title = editionTitle(row, t)
   return statementSheet(figures, text, {
@@ -130,7 +132,7 @@ export const statementApproval: ApprovalKind = {
   async draw(db, id) {
     const row = await editionById(db, id)
     if (!row?.document) return null
-    const {summary, details, annex}: StatementText = JSON.parse(row.document)
+    const {summary, details, annex} = readStatementText(row.document)
     const title = editionTitle(row, t)
     return {
       unitId: row.unitId,
@@ -167,7 +169,10 @@ export const statementApproval: ApprovalKind = {
       ? {label: 'statement.annex.open', href: `${editionPath(id)}/annex/print`}
       : null,
   printed: statementDocument,
-  earliestDay: async (db, id) => JSON.parse((await editionById(db, id))?.figures ?? '{}').countedOn,
+  async earliestDay(db, id) {
+    const figures = (await editionById(db, id))?.figures
+    return figures ? readStatementFigures(figures).countedOn : undefined
+  },
   propose: proposeEdition,
   ended: applyDecision,
   reopen: undoSignature,

@@ -1,9 +1,11 @@
 // The figures of a statement of compliance, and the sums that its page, document and workbook show.
 import {type Role, type Translate, translator} from '#core'
 import {type Certainty, isUnsure} from '#core/rules'
+import {type AcceptedBy, frozenJsonReader} from '#lib'
 import type {Day, Lang} from '#thai'
 import type {Cause} from '../removal/removal.ts'
 import type {Year} from '../year.ts'
+import {statementFiguresSchema, tallySchema} from './statement-figures.schema.ts'
 
 type InBothLanguages<T = string> = Record<Lang, T>
 
@@ -44,6 +46,8 @@ export type Tally = {
   count: number
 }
 
+export const readFrozenTally = frozenJsonReader('frozen tally', tallySchema)
+
 export type Removal = {
   title: InBothLanguages
   isPractice: boolean
@@ -63,6 +67,12 @@ export type Figures = Omit<Year, 'checkedAt'> & {
   /** Sentences that say what the figures cover and what they leave out. */
   scope: InBothLanguages<string[]>
 }
+
+type ReadStatementFigures = (json: string) => AcceptedBy<typeof statementFiguresSchema, Figures>
+export const readStatementFigures = frozenJsonReader(
+  'statement figures',
+  statementFiguresSchema,
+) as ReadStatementFigures
 
 /** The owners and remedies that staff have written in place of the proposed ones, by rule id. */
 export type Remedies = Record<string, {owner: string | null; remedy: string | null}>

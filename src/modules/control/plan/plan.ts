@@ -1,11 +1,13 @@
 // The risk plan of a year: its risks with what is done about them, and what came of it.
 
 import {z} from 'zod'
+import {type AcceptedBy, frozenJsonReader} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
 import {field, type Input} from '#web'
 import {choice, problemAt} from '#web/fields'
 import {progresses} from '../control.ts'
 import type {PlanTable, RiskTable} from '../tables.ts'
+import {frozenRisksSchema} from './frozen-risks.schema.ts'
 
 const riskKinds = ['strategic', 'operational', 'financial', 'compliance', 'technology', 'corruption'] as const
 const responses = ['reduce', 'avoid', 'share', 'accept'] as const
@@ -48,7 +50,12 @@ export const gravestFirst = (risks: readonly RiskTable[]): RiskTable[] =>
   risks.toSorted((a, b) => b.likelihood * b.impact - a.likelihood * a.impact)
 
 /** The risks that a plan kept when it was approved or reported on. */
-export const risksIn = (json: string | null): RiskTable[] => JSON.parse(json ?? '[]')
+export const risksIn = (json: string | null): RiskTable[] => readFrozenRisks(json ?? '[]')
 
 /** A plan as it is before its first approval. */
 export const unapproved = {approvedOn: null, signedOn: null, signature: null, content: null}
+
+export const readFrozenRisks = frozenJsonReader<AcceptedBy<typeof frozenRisksSchema, RiskTable[]>>(
+  'frozen risks',
+  frozenRisksSchema,
+)

@@ -1,10 +1,13 @@
 // The province's report on internal control: called for, merged, reviewed, signed and sent.
+
+import {type AcceptedBy, frozenJsonReader, readJson} from '#lib'
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
 import {optionalChoice, problemAt, ticked} from '#web/fields'
 import {eachComponent} from '../control.ts'
 import type {SheetRow} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
+import {mergedContentSchema} from './merged-content.schema.ts'
 
 /** Until it goes to the governor, what it rests on can change. */
 export const openStates = ['collecting', 'merged', 'reviewed'] as const
@@ -29,6 +32,11 @@ export type Merged = {
   amends?: {reason: string; signedOn: Day; sentOn: Day | null; before?: BeforeAmendment}
 }
 
+export const readMergedContent = frozenJsonReader<AcceptedBy<typeof mergedContentSchema, Merged>>(
+  'merged content',
+  mergedContentSchema,
+)
+
 /** What dropping an amendment restores, and the versions that show whether others have worked on it. */
 type BeforeAmendment = {report: Partial<ReportTable>; agencies: string; review: number}
 
@@ -39,7 +47,8 @@ export const verdictOf = (merged: Merged | null) => merged && (merged.inadequate
 export const isDisputed = ({inadequate}: Merged, review: ReviewTable | undefined): boolean =>
   !inadequate && review?.state === 'signed' && review.opinion === 'inadequate'
 
-export const mergedOf = ({content}: Pick<ReportTable, 'content'>): Merged | null => content && JSON.parse(content)
+export const mergedOf = ({content}: Pick<ReportTable, 'content'>): Merged | null =>
+  content ? readMergedContent(content) : null
 
 /** An amendment does not make a report late that was sent in time. */
 export const firstSentOn = (report: ReportTable): Day | null => mergedOf(report)?.amends?.sentOn ?? report.sentOn
@@ -48,7 +57,7 @@ export const reportForms = ['1', '4', '5', '6']
 
 /** A report that was made in Mukda has every form. The forms of a report from paper are unknown until they are stated. */
 export function formsSentWith(report: ReportTable): string[] | undefined {
-  if (report.formsSent !== null) return JSON.parse(report.formsSent)
+  if (report.formsSent !== null) return readJson(report.formsSent)
   return mergedOf(report)?.onPaper ? undefined : reportForms
 }
 

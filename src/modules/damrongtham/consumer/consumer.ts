@@ -1,4 +1,6 @@
 // A consumer's dispute with a firm: the sheet, mediation, and an agreement or the provincial sub-committee.
+
+import {readJson} from '#lib'
 import {addDays, type Day} from '#thai'
 import type {Due, Law} from '../counter/law.ts'
 import {matterPath, type Outcome} from '../matter/matter.ts'
@@ -17,7 +19,7 @@ export const drops: readonly (Outcome | null)[] = ['solved', 'withdrawn', 'in-co
 export const notices = ['limitation', 'own-lawsuit', 'bankruptcy', 'follow-up'] as const
 
 export function noticesMissing(dispute: Pick<DisputeTable, 'notices'>): string[] {
-  const sent: string[] = JSON.parse(dispute.notices)
+  const sent = readJson(dispute.notices)
   return notices.filter((notice) => !sent.includes(notice))
 }
 

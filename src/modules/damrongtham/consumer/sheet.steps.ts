@@ -1,6 +1,6 @@
 // The consumer sheet, with the four notices and the evidence.
 
-import {notFound} from '#lib'
+import {notFound, readJson} from '#lib'
 import {archiveIssued} from '#services/documents'
 import {arabicDigits, isNationalId} from '#thai'
 import {field} from '#web'
@@ -59,8 +59,7 @@ export const sheet = step({
     noticesToldOn: optionalActDayWithin(it.matter.receivedOn, it.today, {help: true}),
     mayName: hasName(it) ? field.checkbox({help: true}) : field.hidden(flag().transform(() => false)),
   }),
-  values: ({dispute}) =>
-    dispute && {...dispute, notices: JSON.parse(dispute.notices), mayName: dispute.mayName || null},
+  values: ({dispute}) => dispute && {...dispute, notices: readJson(dispute.notices), mayName: dispute.mayName || null},
   suggest: ({dispute, today}) => (!dispute || noticesMissing(dispute).length > 0 ? {noticesToldOn: today} : {}),
   // the firm and the sub-committee read these
   check: async ({goods, damage, wish}, {matter}, {db, keys}) =>

@@ -1,3 +1,4 @@
+import type {Json} from '#lib'
 import type {Day} from '#thai'
 
 declare module '#core' {
@@ -24,7 +25,7 @@ export type DisputeTable = Recorded & {
   evidence: string | null
   evidenceComplete: number
   /** Those that the buyer was given, as JSON. */
-  notices: string
+  notices: Json<string[]>
   /** The date of the last notice. Null while a notice is missing, or if nobody stated the date. */
   noticesToldOn: Day | null
   /** The buyer agreed that papers name him. */

@@ -21,6 +21,7 @@ import {
   filledIn,
   lastModel,
   modelReadBy,
+  readSignatureLines,
   shownDocument,
   unarchivedIn,
   withheld,
@@ -49,7 +50,7 @@ export async function linkSignature(deps: Deps, db: Reader, link: LinkTable) {
   const letter = {unitId: link.unitId, day: link.sentOn ?? deps.clock.today(), matter: linkMatter}
   const {office, isSecret, concernsGovernor} = await signingOf(db, link.matterId, letter.day)
   async function ownLines(): Promise<string[]> {
-    if (link.signature) return JSON.parse(link.signature)
+    if (link.signature) return readSignatureLines(link.signature)
     if (isSecret || !office) return (await signatureInMatter(deps, db, link.matterId, letter)).signature
     const name = await holderName(deps, db, office, link.unitId)
     return [nameLine(name), postOf(office, await officeNames(deps, db, link.unitId))]

@@ -9,6 +9,7 @@ import {
   visible,
   withEvents,
 } from '#core'
+import {readJson} from '#lib'
 import {proposerActions} from '#services/approvals'
 import type {Day} from '#thai'
 import {openStates} from '../matter/matter.ts'
@@ -35,7 +36,13 @@ export const links = entity('link', {
   name: namesFrom('link', ({letter, agencyName}) => letter ?? agencyName),
   long: ['title', 'what', 'spot', 'enclosures'],
   unlogged: ['originId', 'year', 'number', 'signature'],
-  say: {exempt: yes, asked: yes, past: yes, hidden: yes, enclosedFiles: (json) => Object.keys(JSON.parse(json)).length},
+  say: {
+    exempt: yes,
+    asked: yes,
+    past: yes,
+    hidden: yes,
+    enclosedFiles: (json) => Object.keys(readJson<object>(json)).length,
+  },
   page: {
     label: 'link.one',
     messages: 'link',

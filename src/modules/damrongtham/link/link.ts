@@ -1,5 +1,6 @@
 // A link (Service Link) is one letter that sends a matter on to one agency, with all that follows from it.
 import type {Translate} from '#core'
+import {readJson} from '#lib'
 import type {Day} from '#thai'
 import {deskPath, type MatterState, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -80,7 +81,7 @@ export function linkBadge(
 }
 
 /** The ids of each enclosed file's original and of its copy. */
-export const enclosedIn = ({enclosedFiles}: LinkTable) => Object.entries<string>(JSON.parse(enclosedFiles ?? '{}'))
+export const enclosedIn = ({enclosedFiles}: LinkTable) => Object.entries<string>(readJson(enclosedFiles ?? '{}'))
 
 /** The officer's text, which the archived letter lacks, by the names of its passages. */
 export const letterFill = ({title, what, spot, enclosures}: LinkTable) => ({

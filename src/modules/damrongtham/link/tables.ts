@@ -1,3 +1,4 @@
+import type {Json} from '#lib'
 import type {Day} from '#thai'
 
 declare module '#core' {
@@ -32,7 +33,7 @@ export type LinkTable = Recorded & {
   /** What goes with it on paper, as the officer lists it. */
   enclosures: string | null
   /** The files that go with it, as JSON: the id of each copy by that of its original. */
-  enclosedFiles: string | null
+  enclosedFiles: Json<Record<string, string>> | null
   soFar: 'not-yet' | 'told' | 'advised'
   /** Whether the agency learns who brought the matter, and why. */
   informant: 'blank' | 'agreed' | 'needed'

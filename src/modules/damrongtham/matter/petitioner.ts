@@ -1,5 +1,5 @@
 // Who brought a matter. His name and contact are stored encrypted.
-import {blindIndex, type Keys, seal, unseal} from '#lib'
+import {blindIndex, type Keys, readJson, seal, unseal} from '#lib'
 import {bareName, phonesIn, searchText} from '#thai'
 import type {MatterTable, PetitionerTable} from './tables.ts'
 
@@ -46,7 +46,7 @@ export const sealedIdentity = (keys: Keys, matterId: string, identity: Identity)
 /** Null when he gave none, or when the key file is no longer the one it was sealed with. */
 export function identityOf(keys: Keys, {matterId, identitySealed}: PetitionerTable): Identity | null {
   try {
-    return identitySealed === null ? null : JSON.parse(unseal(keys, purposeOf(matterId), identitySealed))
+    return identitySealed === null ? null : readJson<Identity>(unseal(keys, purposeOf(matterId), identitySealed))
   } catch {
     return null
   }

@@ -1,6 +1,7 @@
 // An outing (การออกหน่วย) of the mobile unit: planned for a day and some villages, then held or cancelled.
 import {createHash} from 'node:crypto'
 import type {Translate} from '#core'
+import {type Json, readJson} from '#lib'
 import type {Day} from '#thai'
 import {deskPath} from '../matter/matter.ts'
 
@@ -28,7 +29,7 @@ export type OutingTable = {
   why: string | null
   /** Each person counts once here, and in `served` (JSON) once for each service he had. */
   people: number | null
-  served: string | null
+  served: Json<Served> | null
   remarks: string | null
   recordedAt: string
   recordedByName: string
@@ -41,7 +42,7 @@ export const outingPath = (id: string): string => `${mobilePath}/${id}`
 
 export type Served = [service: string, count: number][]
 
-export const servedIn = ({served}: Pick<OutingTable, 'served'>): Served => JSON.parse(served ?? '[]')
+export const servedIn = ({served}: Pick<OutingTable, 'served'>): Served => readJson(served ?? '[]')
 
 /** The office's list, and what an outing has counted though it has left the list since. */
 export const servicesFor = (listed: readonly string[], outing: OutingTable): string[] => [

@@ -1,4 +1,5 @@
 import {type Ability, entity, type Reader, visible, withEvents, withoutIndex} from '#core'
+import {readJson} from '#lib'
 import {isGenuine} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import type {Headings, Outside} from './outside.ts'
@@ -23,7 +24,7 @@ export const layouts = entity('outsideLayout', {
   subject: 'OutsideLayout',
   event: 'damrongtham.outside-layout',
   name: 'systemName',
-  say: {headings: (json) => Object.values(JSON.parse(json)).filter(Boolean).join(', ')},
+  say: {headings: (json) => Object.values(readJson<object>(json)).filter(Boolean).join(', ')},
   page: {
     label: 'outside.layout.one',
     messages: 'outside',
@@ -44,7 +45,7 @@ export const layoutOf = (db: Reader, outside: Outside) =>
     .executeTakeFirst()
 
 export const headingsIn = (layout: {headings: string} | undefined): Headings | null =>
-  layout ? JSON.parse(layout.headings) : null
+  layout ? readJson<Headings>(layout.headings) : null
 
 export const numbersOf = (db: Reader, matterId: string) =>
   db.selectFrom('outsideNumber').selectAll().where('matterId', '=', matterId).orderBy('id').execute()

@@ -1,5 +1,6 @@
 // A request for a permission, made at the one-stop counter under one edition of a public manual.
 import type {Translate} from '#core'
+import {readJson} from '#lib'
 import type {Day} from '#thai'
 import type {Due} from '../counter/law.ts'
 import {deskPath} from '../matter/matter.ts'
@@ -17,7 +18,7 @@ export const manualsPath = `${requestsPath}/manuals`
 export const manualPath = (id: string): string => `${manualsPath}/${id}`
 export const publicManualsPath = '/tell/manuals'
 
-export const listIn = (json: string): string[] => JSON.parse(json)
+export const listIn = (json: string): string[] => readJson<string[]>(json)
 
 export const contactPurpose = (requestId: string): string => `applicant ${requestId}`
 

@@ -1,6 +1,7 @@
 // The reports that were sent, and those that are owed.
 // The monthly reporting of a province as one record under the province's id, since a report that is owed has no row.
 import {type Ability, canSome, entity, type Reader, type RecordKind, rowById, visible, withEvents} from '#core'
+import {readJson} from '#lib'
 import {addMonths, type Day} from '#thai'
 import {type Period, reportsPath} from './report.ts'
 import {periodKey, sentReportSubject} from './sent-report.ts'
@@ -17,7 +18,7 @@ export const sentReports = entity('centreReport', {
   name: 'memoNumber',
   // the papers that are kept with it have the numbers and the first day
   unlogged: ['counts', 'firstSentOn'],
-  say: {openingDifference: (json) => JSON.parse(json).explanation},
+  say: {openingDifference: (json) => readJson<{explanation: string}>(json).explanation},
   page: {
     label: 'centreReport.one',
     messages: 'centreReport',

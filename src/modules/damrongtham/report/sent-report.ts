@@ -1,7 +1,10 @@
 // The table of a month or a year as it was sent. It holds counts alone, so it is the same for every reader.
 import {hash} from 'node:crypto'
+import {z} from 'zod'
+import {type AcceptedBy, frozenJsonReader} from '#lib'
 import type {Day} from '#thai'
 import {countMovements, type MatterCounts, type Period, periodOf, progressColumns, zeroCounts} from './report.ts'
+import {sentCountsSchema} from './sent-counts.schema.ts'
 
 export const sentReportSubject = 'CentreReport'
 
@@ -34,22 +37,28 @@ export type SentReport = {
   version: number
 }
 
+type ReadSentCounts = (json: string) => AcceptedBy<typeof sentCountsSchema, MatterCounts>
+export const readSentCounts = frozenJsonReader('sent counts', sentCountsSchema) as ReadSentCounts
+
 /** A month's report that went out without being numbered here, so that its table is not known. */
 export type PaperReport = Omit<SentReport, 'counts' | 'firstSentOn' | 'memoNumber' | 'reason' | 'openingDifference'> & {
   closingBalance: number | null
 }
 
 /** An opening balance that differs from the closing balance which the letter `letterNumber` reported for the day `until`. */
-export type OpeningDifference = {
-  openingBalance: number
-  closingBalance: number
-  until: Day
-  letterNumber: string
-  explanation: string
-}
+const openingDifferenceSchema = z.object({
+  openingBalance: z.number(),
+  closingBalance: z.number(),
+  until: z.string(),
+  letterNumber: z.string(),
+  explanation: z.string(),
+})
+export type OpeningDifference = z.infer<typeof openingDifferenceSchema>
+
+export const readOpeningDifference = frozenJsonReader('opening difference', openingDifferenceSchema)
 
 export const parseOpeningDifference = (report?: SentReport | null): OpeningDifference | null =>
-  JSON.parse(report?.openingDifference ?? 'null')
+  report?.openingDifference ? readOpeningDifference(report.openingDifference) : null
 
 export const periodKey = ({year, month}: Period): string => month ?? String(year)
 
@@ -60,7 +69,7 @@ export const periodSent = ({period, sentOn}: SentReport): Period => parsePeriodK
 
 /** Reads the table that was sent. The columns and movements that an earlier release did not count are zero. */
 export function countsSent({counts}: SentReport): MatterCounts {
-  const {rows, total, movements = countMovements([]), ...others}: MatterCounts = JSON.parse(counts)
+  const {rows, total, movements = countMovements([]), ...others} = readSentCounts(counts)
   return {
     rows: rows.map(({topic, ...row}) => ({topic, ...zeroCounts, ...row})),
     total: {...zeroCounts, ...total},

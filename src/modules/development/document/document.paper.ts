@@ -12,7 +12,7 @@ import {
   shownDocument,
   stepsOf,
 } from '#services/approvals'
-import type {DocumentTemplate, RequireAuthor} from '#services/documents'
+import {type DocumentTemplate, type RequireAuthor, readSignatureLines} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {readRequests} from './document.store.ts'
 import {documentPath, documentSubject, documents, type Matter} from './document.ts'
@@ -55,7 +55,10 @@ async function drawSigned(_: Deps, db: Reader, id: string) {
   for (const request of open ? [open, ...approved] : approved) {
     const step = (await stepsOf(db, request.id)).findLast(({outcome}) => outcome === 'approve')
     if (step?.signature)
-      return {model: buildSheet(id, readFrozenText(request), JSON.parse(step.signature), step.signedOn), named: []}
+      return {
+        model: buildSheet(id, readFrozenText(request), readSignatureLines(step.signature), step.signedOn),
+        named: [],
+      }
   }
   return null
 }

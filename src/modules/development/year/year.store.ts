@@ -2,7 +2,7 @@
 
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, cached, hasId, type Reader} from '#core'
-import {idsOf, sum} from '#lib'
+import {idsOf, readJson, sum} from '#lib'
 import type {Completion} from '#modules/duties'
 import {gapsIn, hasDestroyedRound, toldAppraisals, wishesIn} from '#modules/performance'
 import {leftService, postedOn} from '#modules/personnel'
@@ -155,7 +155,10 @@ export async function hoursIn(db: Reader, fiscalYear: number, people: string[] |
       .execute(),
   ])
   const sums = new Map<string, number>()
-  const trained = trainings.map(({officialId, details}) => ({officialId, hours: JSON.parse(details).hours}))
+  const trained = trainings.map(({officialId, details}) => ({
+    officialId,
+    hours: readJson<{hours?: unknown}>(details).hours,
+  }))
   for (const {officialId, hours} of [...trained, ...activities])
     sums.set(officialId, (sums.get(officialId) ?? 0) + Number(hours ?? 0))
   return sums

@@ -16,7 +16,13 @@ import {
   stepsOf,
   toDocumentBlocks,
 } from '#services/approvals'
-import {archiveIssued, type DocumentTemplate, type RequireAuthor, shippedBody} from '#services/documents'
+import {
+  archiveIssued,
+  type DocumentTemplate,
+  type RequireAuthor,
+  readSignatureLines,
+  shippedBody,
+} from '#services/documents'
 import type {Block} from '#services/live-pages'
 import {fiscalYearStart} from '#thai'
 import {duties, dutyById} from '../duty.store.ts'
@@ -98,7 +104,7 @@ const defineTemplate = (kind: DocumentKind): DocumentTemplate => ({
       document: shownDocument(body),
       signedOn: signed?.signedOn ?? null,
       signature: signed?.signature
-        ? JSON.parse(signed.signature)
+        ? readSignatureLines(signed.signature)
         : [
             nameLine(await holderName(deps, db, 'governor', unitId)),
             postOf('governor', await officeNames(deps, db, unitId)),

@@ -9,6 +9,7 @@ import {
   visible,
   withEvents,
 } from '#core'
+import {readJson} from '#lib'
 import {firstDaysIn, type RecordSource} from '#services/settings'
 import {type Day, fullName} from '#thai'
 import {dutySubject, keepersOf} from '../duty.ts'
@@ -106,7 +107,7 @@ export async function readReopeningReason(db: Reader, dutyId: string, kind: Docu
     .orderBy('event.id', 'desc')
     .limit(1)
     .executeTakeFirst()
-  return latest?.body ? JSON.parse(latest.body).reason : undefined
+  return latest?.body ? readJson<{reason?: string}>(latest.body).reason : undefined
 }
 
 export const readPlannedActivities = (db: Reader, dutyId: string) =>

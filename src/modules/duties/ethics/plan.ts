@@ -1,13 +1,20 @@
 // The planned activities of a year, and what became of each.
 
 import type {Reader, Translate} from '#core'
+import {type AcceptedBy, frozenJsonReader} from '#lib'
 import {namesOf} from '#services/approvals'
 import {formatDay} from '#thai'
 import {readDocumentState} from './document-state.ts'
 import {activitiesOf, readPlannedActivities} from './ethics.store.ts'
+import {signedPlanSchema} from './signed-plan.schema.ts'
 
 type Planned = Awaited<ReturnType<typeof readPlannedActivities>>[number]
 type PlanRow = Pick<Planned, 'id' | 'kind' | 'title' | 'plannedOn' | 'target' | 'notHeldReason'>
+
+export const readPlanRows = frozenJsonReader<AcceptedBy<typeof signedPlanSchema, PlanRow[]>>(
+  'signed plan',
+  signedPlanSchema,
+)
 
 /** Returns the planned activities as the JSON that a request freezes. */
 export const freezePlan = (plan: PlanRow[]): string =>
@@ -18,7 +25,7 @@ export async function readSignedPlan(db: Reader, dutyId: string): Promise<PlanRo
   const {signed} = await readDocumentState(db, dutyId, 'plan')
   if (!signed) return null
   const current = await readPlannedActivities(db, dutyId)
-  const rows: PlanRow[] = JSON.parse(namesOf(signed)?.plan ?? freezePlan(current))
+  const rows = readPlanRows(namesOf(signed)?.plan ?? freezePlan(current))
   return rows.map((row) => ({...row, notHeldReason: (current.find(({id}) => id === row.id) ?? row).notHeldReason}))
 }
 

@@ -1,5 +1,5 @@
 import {type Deps, type Recorded, type Tx, transact} from '#core'
-import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
+import {conflict, invalid, invalidField, orNotFound, type Problem, readJson} from '#lib'
 import {requireStaying} from '#modules/personnel'
 import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
@@ -73,8 +73,8 @@ export async function changeItem(tx: Tx, id: string, version: number, {title, de
 
 /** An item that demands something else is open again, with the ticks that still apply. */
 export function reworded<Asked extends Pick<ItemTable, 'demands'>>(item: ItemTable, definition: Asked) {
-  const demands: string[] = JSON.parse(definition.demands)
-  const met = (JSON.parse(item.met) as string[]).filter((each) => demands.includes(each))
+  const demands = readJson(definition.demands)
+  const met = readJson(item.met).filter((each) => demands.includes(each))
   const again = item.state === 'done' && met.length < demands.length
   return {...definition, met: JSON.stringify(met), ...(again && reopened)}
 }
@@ -85,7 +85,7 @@ type Answer = {answer: string | null; met: string[]}
 
 async function whyNotDone(tx: Tx, item: ItemTable, met: readonly string[]): Promise<Problem[]> {
   const shown = (await evidenceOf(tx.db, 'itemId', item.id)).some(({withdrawnOn}) => withdrawnOn === null)
-  const unmet = (JSON.parse(item.demands) as string[]).some((demand) => !met.includes(demand))
+  const unmet = readJson(item.demands).some((demand) => !met.includes(demand))
   return [
     ...(unmet ? [{field: 'met', message: {key: 'dutyItem.unmet'}}] : []),
     ...(shown ? [] : [{field: 'done', message: {key: 'dutyItem.noEvidence'}}]),
@@ -117,7 +117,7 @@ export async function answerItem(
 /** Marks it done with all its demands met, for a kind that has seen to them itself. */
 export async function finishItem(tx: Tx, id: string, answer?: string): Promise<void> {
   const item = await lockItem(tx, id, 'answer')
-  await answerItem(tx, id, null, {answer: answer ?? item.answer, met: JSON.parse(item.demands), done: true})
+  await answerItem(tx, id, null, {answer: answer ?? item.answer, met: readJson(item.demands), done: true})
 }
 
 /** @throws Refusal conflict: a record has finished it */

@@ -1,5 +1,5 @@
 import {assertUnchanged, can, type Deps, type Reader} from '#core'
-import {notFound} from '#lib'
+import {notFound, readJson} from '#lib'
 import {filesForMany} from '#services/files'
 import {historyModel, timelineFor} from '#services/history'
 import {livePagesOf} from '#services/live-pages'
@@ -195,7 +195,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
   const [row] = itemRows([standing], deps.clock.today(), t)
   const fieldFact = (name: string, value: string | null, note: string | null = null) =>
     value ? [fact(t(`dutyItem.field.${name}`), value, {note})] : []
-  const met: string[] = JSON.parse(item.met)
+  const met = readJson(item.met)
   const shown = rows.filter(({withdrawnOn}) => !withdrawnOn)
   const rewords = opened.may.keep && !gapOf(item) && !(await isFixed(deps.db, duty))
   show(ctx, deps, 'duties/item', {

@@ -1,6 +1,6 @@
 // What the office says of a listed item, in a form or in a row of a workbook.
 import {type Deps, type Reader, type Translate, translator} from '#core'
-import type {Problem} from '#lib'
+import {type Problem, readJson} from '#lib'
 import {livePagesOf} from '#services/live-pages'
 import {arabicDigits} from '#thai'
 import {field, type Input} from '#web'
@@ -106,9 +106,9 @@ export function checkEntry({code, levels = []}: Partial<Entry>, {categories}: Li
 
 /** An item as its form and its row show it. */
 export function entryValues({code, title, demands, page, more}: Listed): Record<string, string | null> {
-  const {points} = JSON.parse(more)
+  const {points} = readJson<{points?: unknown}>(more)
   const levels = (Array.isArray(points) ? points : []).map((each, at) => [pointsName(at), [each].flat().join('\n')])
-  return {code, title, page, demands: JSON.parse(demands).join('\n'), ...Object.fromEntries(levels)}
+  return {code, title, page, demands: readJson<string[]>(demands).join('\n'), ...Object.fromEntries(levels)}
 }
 
 /** What an entry does not say stays as it `was`. A live page brings its year and the pages that go with it. */
@@ -124,6 +124,6 @@ export function listedFrom(entry: Entry, was: ItemTable | undefined, {deps, duty
     demands: JSON.stringify(demands),
     yearsBack: usual?.yearsBack ?? 0,
     doneBy: was?.doneBy ?? null,
-    more: JSON.stringify({...JSON.parse(usual?.more ?? '{}'), ...scoring}),
+    more: JSON.stringify({...readJson<object>(usual?.more ?? '{}'), ...scoring}),
   }
 }

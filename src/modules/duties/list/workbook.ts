@@ -1,5 +1,5 @@
 // A year's list as a table, with a row for each item.
-import {invalidField} from '#lib'
+import {invalidField, readJson} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import type {Column, Table, TableForm, Vocabulary} from '#lib/tables'
 import {wholeTable} from '#services/imports'
@@ -93,7 +93,7 @@ export async function listInTable(table: Table, context: ListContext, chosenPage
     // outside PMQA a code with another title may mean something else, which the old page and demands would not fit
     const was = item?.kind === 'pmqa' ? item : recognised.get(entry)
     const page = entry.page === undefined ? (was?.page ?? null) : entry.page
-    const demands = was && entry.values.demands === undefined ? JSON.parse(was.demands) : entry.demands
+    const demands = was && entry.values.demands === undefined ? readJson(was.demands) : entry.demands
     // a new item is due with the one above it
     dueOn = item?.dueOn ?? dueOn
     return {...listedFrom({...entry, page, demands}, was, context), position, dueOn}

@@ -1,6 +1,6 @@
 import {hash} from 'node:crypto'
 import {type Deps, type Reader, type Tx, translator} from '#core'
-import {conflict, idsOf, invalidField, notFound, orNotFound} from '#lib'
+import {conflict, idsOf, invalidField, notFound, orNotFound, readJson} from '#lib'
 import {filesOfRecords} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
@@ -71,7 +71,7 @@ async function putOut(
   }
   const snapshot = {title: item.title, pages: JSON.stringify(pages), content: JSON.stringify(content)}
   await disclosures.add(tx, {...row, ...snapshot, state: 'standing'}, 'published')
-  const done = (JSON.parse(item.demands) as string[]).every((demand) => met.includes(demand))
+  const done = readJson(item.demands).every((demand) => met.includes(demand))
   await answerItem(tx, item.id, null, {answer: item.answer, met, done, doneOn: item.doneOn ?? publishedOn})
 }
 
@@ -95,7 +95,7 @@ export async function publishAll(
   for (const id of ids) {
     const item = await lockOwnItem(tx, id, null)
     if ((await latestOf(tx.db, id))?.state === 'standing') throw conflict('openness.problem.isPublic')
-    await publishPages(tx, deps, id, {version: null, ...seen, met: JSON.parse(checked ? item.demands : item.met)})
+    await publishPages(tx, deps, id, {version: null, ...seen, met: readJson(checked ? item.demands : item.met)})
   }
 }
 

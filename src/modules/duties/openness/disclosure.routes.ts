@@ -34,7 +34,7 @@ import {
   withdrawEdition,
 } from './disclosure.actions.ts'
 import {editionOf, scoresOf} from './disclosure.store.ts'
-import {disclosurePath, pagesOf} from './disclosure.ts'
+import {disclosurePath, pagesOf, readPublishedParts} from './disclosure.ts'
 import {measuresOfYear} from './measure/measure.ts'
 import {describeMissingPart, partsModel} from './parts.page.ts'
 
@@ -193,7 +193,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
       lead: `${edition} · ${t(`openness.state.${row.state}`)}`,
       url: row.url,
       files: filed ? await filesFor(deps, evidenceSubject, filed.id, t) : [],
-      parts: partsModel(JSON.parse(row.content)),
+      parts: partsModel(readPublishedParts(row.content)),
     })
   })
 }

@@ -1,7 +1,7 @@
 import {type Reader, withEvents} from '#core'
 import {itemsOf} from '../duty.store.ts'
 import {itemSubject} from '../duty.ts'
-import type {Part} from './disclosure.ts'
+import {type Part, readPublishedParts} from './disclosure.ts'
 
 const ofItem = {subject: itemSubject, of: 'itemId', event: 'duties.item'} as const
 
@@ -81,7 +81,7 @@ export async function readPublishedBlocks(db: Reader, provinceId: string, page: 
     .where('duty.fiscalYear', '>=', year)
     .orderBy('disclosure.id', 'desc')
     .execute()
-  const parts = editions.flatMap(({content}): Part[] => JSON.parse(content))
+  const parts = editions.flatMap(({content}): Part[] => readPublishedParts(content))
   return parts.find(({name, fiscalYear}) => name === page && fiscalYear === year)?.blocks
 }
 

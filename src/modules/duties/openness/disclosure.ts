@@ -1,9 +1,11 @@
 // What the office shows the public for an item of ITA's list: a kept copy of live pages, files, or a link.
 import {z} from 'zod'
+import {type AcceptedBy, frozenJsonReader, type Json, readJson} from '#lib'
 import type {Block} from '#services/live-pages'
 import {addYears, type Day, isDay} from '#thai'
 import {type DutyTable, dutyPath, type ItemTable, itemPath} from '../duty.ts'
 import {dueIn} from '../list/list.ts'
+import {publishedPartsSchema} from './published-parts.schema.ts'
 
 declare module '#core' {
   interface Database {
@@ -25,7 +27,7 @@ type DisclosureTable = OfItem & {
   /** The evidence whose files are public with it. */
   evidenceId: string | null
   /** JSON: the names of the live pages that it holds, or that its link stands for. */
-  pages: string
+  pages: Json<string[]>
   /** JSON: its parts as they were on the day. A link has none. */
   content: string
   withdrawnOn: Day | null
@@ -41,6 +43,11 @@ export type ScoreTable = OfItem & {
 }
 
 export type Part = {name: string; title: string; fiscalYear: number; blocks: Block[]}
+
+export const readPublishedParts = frozenJsonReader<AcceptedBy<typeof publishedPartsSchema, Part[]>>(
+  'published parts',
+  publishedPartsSchema,
+)
 
 /** A page of an item that has nothing to publish. */
 export type MissingPart = {page: string; fiscalYear: number; reason: Block['missingBecause']}
@@ -66,13 +73,14 @@ export type Window = {name: string; from: Day; until: Day}
 type OfYear = Pick<DutyTable, 'more' | 'fiscalYear'>
 
 /** The calendar that the office entered, for this year or for the one that handed on its list. */
-export const ownCalendar = ({more}: OfYear): {year: number; windows: Window[]} | undefined => JSON.parse(more).calendar
+export const ownCalendar = ({more}: OfYear): {year: number; windows: Window[]} | undefined =>
+  readJson<{calendar?: {year: number; windows: Window[]}}>(more).calendar
 
 /** The assessment's calendar: the office's, or else that of the list. */
 export function windowsOf(duty: OfYear): Window[] {
   const own = ownCalendar(duty)
   const dayOf = (day: string) => (own ? addYears(day, duty.fiscalYear - own.year) : dueIn(duty.fiscalYear, day))
-  const windows = (own ?? ofList.safeParse(JSON.parse(duty.more)).data)?.windows ?? []
+  const windows = (own ?? ofList.safeParse(readJson(duty.more)).data)?.windows ?? []
   return windows.map(({name, from, until}) => ({name, from: dayOf(from), until: dayOf(until)}))
 }
 
@@ -80,7 +88,7 @@ export const publishingEnd = (windows: Window[]) => windows.find(({name}) => nam
 
 /** The item's own live page, then those that are published with it where they have something to tell. */
 export const pagesOf = ({page, yearsBack, more}: Pick<ItemTable, 'page' | 'yearsBack' | 'more'>) =>
-  page === null ? [] : [{page, yearsBack}, ...(ofItem.safeParse(JSON.parse(more)).data?.also ?? [])]
+  page === null ? [] : [{page, yearsBack}, ...(ofItem.safeParse(readJson(more)).data?.also ?? [])]
 
 /** Whether the year still owes the item to the public. */
 export const isOwed = ({state}: Pick<ItemTable, 'state'>): boolean => state === 'open' || state === 'done'

@@ -1,8 +1,9 @@
 // Finds public editions that show no figure. Earlier releases published such pages as ready.
+
 import {asFarAsRecorded, type Block, livePagesOf} from '#services/live-pages'
 import type {Reading} from '../work-of-kind.ts'
 import {readPublicContents} from './disclosure.store.ts'
-import type {Part} from './disclosure.ts'
+import {readPublishedParts} from './disclosure.ts'
 
 /** Earlier releases stored the note about missing records without `missingBecause`, so its wording identifies it. */
 const isMissingNote = ({text, missingBecause}: Block) => missingBecause || text?.includes('จึงไม่ทราบจำนวนของช่วงเวลา')
@@ -17,7 +18,7 @@ function lacksFigures(blocks: Block[]): boolean {
 export async function findEmptyEditions({deps, t}: Reading, by: 'itemId' | 'dutyId', id: string): Promise<string[]> {
   const itemIds: string[] = []
   for (const {itemId, content} of await readPublicContents(deps.db, by, id)) {
-    const [part]: Part[] = JSON.parse(content)
+    const [part] = readPublishedParts(content)
     if (!part) continue
     const counts = livePagesOf(deps).get(part.name)?.counts
     const request = {db: deps.db, fiscalYear: part.fiscalYear, on: deps.clock.today(), t}

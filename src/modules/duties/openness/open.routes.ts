@@ -9,7 +9,7 @@ import {readSetting} from '#services/settings'
 import {type Ctx, type DefinePages, portalsOf, show, translatorFor} from '#web'
 import {evidenceSubject} from '../duty.ts'
 import {editionOf, publicItems, publicYears} from './disclosure.store.ts'
-import {openPath, openWord, type Part} from './disclosure.ts'
+import {openPath, openWord, type Part, readPublishedParts} from './disclosure.ts'
 import {partsModel} from './parts.page.ts'
 
 export const openRoutes: DefinePages = (router, deps) => {
@@ -105,6 +105,6 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
       size: fileSize(size),
       href: `${openPath(page.year ?? 0, item.code)}/${id}`,
     })),
-    parts: partsModel(await withinRecords(deps, JSON.parse(row.content))),
+    parts: partsModel(await withinRecords(deps, readPublishedParts(row.content))),
   })
 }

@@ -1,5 +1,6 @@
 // What the rules ask about a year's openness.
 import type {Reader} from '#core'
+import {readJson} from '#lib'
 import type {Day} from '#thai'
 import {dutyOfYear, itemsOf} from '../duty.store.ts'
 import type {DutyTable, ItemTable} from '../duty.ts'
@@ -16,7 +17,7 @@ export type OpennessFacts = {
 export async function opennessFacts(db: Reader, provinceId: string, fiscalYear: number): Promise<OpennessFacts> {
   const duty = await dutyOfYear(db, provinceId, 'openness', fiscalYear)
   if (!duty) return {disclosureClosesOn: null, disclosureItemsUnpublished: null, giftReportPublishedOn: null}
-  if (duty.destroyedOn) return JSON.parse(duty.more)
+  if (duty.destroyedOn) return readJson<OpennessFacts>(duty.more)
   const {closesOn, unpublished, giftReport} = await publicationsOf(db, duty)
   return {
     disclosureClosesOn: closesOn,
@@ -58,7 +59,7 @@ export async function publicationsOf(db: Reader, duty: DutyTable, day?: Day) {
     .filter(({publishedOn}) => day === undefined || publishedOn <= day)
   const ofGifts = editions.filter(
     ({itemId, state, pages}) =>
-      published.has(itemId) && state !== 'withdrawn' && JSON.parse(pages).includes('gift-report'),
+      published.has(itemId) && state !== 'withdrawn' && readJson(pages).includes('gift-report'),
   )
   return {
     items,

@@ -1,6 +1,6 @@
 // All items of a year at once: their addresses, scores and calendar, and publishing those that are ready.
 import {type Deps, type Tx, translator} from '#core'
-import {once} from '#lib'
+import {once, readJson} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf, formatDay} from '#thai'
 import {type Ctx, field, formGroup, listPage, pageHead, type Routes} from '#web'
@@ -40,7 +40,7 @@ const itemsField = (codes: readonly string[]) =>
 /** Items that were due at the end of publishing move with it. */
 async function setCalendar(tx: Tx, id: string, version: number, windows: Window[]): Promise<void> {
   const duty = whileOpen(await duties.lockForUpdate(tx, id, 'edit', version))
-  const more = JSON.stringify({...JSON.parse(duty.more), calendar: {year: duty.fiscalYear, windows}})
+  const more = JSON.stringify({...readJson<object>(duty.more), calendar: {year: duty.fiscalYear, windows}})
   const calendar = windows.map(
     ({name, from, until}) =>
       `${translator('th')(`openness.window.${name}`)} ${formatDay(from, 'th', 'short')} – ${formatDay(until, 'th', 'short')}`,

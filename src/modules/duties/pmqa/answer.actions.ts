@@ -1,7 +1,7 @@
 // What is done at one item: its answer, an action for its gap, and both as a new year takes them over.
 
 import {type Deps, type Tx, translator} from '#core'
-import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
+import {conflict, invalid, invalidField, orNotFound, type Problem, readJson} from '#lib'
 import {copyFiles, filesOfRecord} from '#services/files'
 import type {Day} from '#thai'
 import {evidence, evidenceOf, items} from '../duty.store.ts'
@@ -61,7 +61,7 @@ export async function writeAnswer(tx: Tx, deps: Deps, itemId: string, input: New
   if (problems.length > 0) throw invalid(problems)
   // While the form hides the check points, their claims stay for the day when the list is confirmed.
   const isHidden = !standing.computed && input.claims.length === 0
-  const claims: Claims = isHidden ? JSON.parse(criterion.answer?.claims ?? '{}') : {}
+  const claims: Claims = isHidden ? readJson(criterion.answer?.claims ?? '{}') : {}
   for (const claim of input.claims)
     claims[claim.point] = await evidenceFor(tx, deps, criterion, standing.duty.fiscalYear, claim)
   const {approach, deployment, outcome} = input
@@ -110,9 +110,7 @@ export const copyYear: NonNullable<DutyKindHooks['copy']> = async (tx, years, pa
     const answer = last?.asked.find(({item}) => item.id === from.id)?.answer
     if (!answer) return []
     const {approach, deployment, outcome, ties} = answer
-    const claims = JSON.stringify(
-      Object.fromEntries(Object.keys(JSON.parse(answer.claims)).map((point) => [point, ''])),
-    )
+    const claims = JSON.stringify(Object.fromEntries(Object.keys(readJson(answer.claims)).map((point) => [point, ''])))
     return [{...ofYear, itemId: to.id, approach, deployment, outcome, ties, claims}]
   })
   await answers.addAll(tx, copies, 'pmqa-copied')

@@ -1,4 +1,5 @@
 import type {Deps, Translate} from '#core'
+import {readJson} from '#lib'
 import {showDocument} from '#services/documents'
 import {fiscalYearStart} from '#thai'
 import {type Ctx, field, type Routes, type ShownForm} from '#web'
@@ -54,7 +55,7 @@ export function answerRoutes(router: Routes, deps: Deps): void {
       ...Object.fromEntries(
         checks.flat().map(({point, claimed, by}) => [pointField(point), by?.id ?? (claimed ? bare : '')]),
       ),
-      ties: JSON.parse(answer?.ties ?? '[]'),
+      ties: readJson(answer?.ties ?? '[]'),
       done: item.state === 'done',
     }),
     version: ({criterion}) => criterion.answer?.version ?? 0,

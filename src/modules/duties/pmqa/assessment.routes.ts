@@ -1,4 +1,5 @@
 import type {Deps, Translate} from '#core'
+import {readJson} from '#lib'
 import {approvalFields, proposedOnField, requestDocumentName} from '#services/approvals'
 import {draftCallout, showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
@@ -188,7 +189,7 @@ export function assessmentRoutes(router: Routes, deps: Deps): void {
     check: validateTotals,
     questions: (_, input) => askAboutTotals(input),
     values({assessment, marks}) {
-      const stored = new Map(Object.entries<number>(JSON.parse(assessment?.assessorScores ?? '{}')))
+      const stored = new Map(Object.entries<number>(readJson(assessment?.assessorScores ?? '{}')))
       const scores = marks.items.map(({code}, at) => {
         const score = stored.get(code)
         return [`score-${at + 1}`, score === undefined ? null : formatScore(score)]

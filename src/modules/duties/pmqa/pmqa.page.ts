@@ -1,6 +1,7 @@
 // What PMQA adds to the pages of its year and of its items.
 
 import {can, type Deps, type Translate} from '#core'
+import {readJson} from '#lib'
 import {indicatorPath, yearlyIndicators} from '#modules/performance'
 import {decisionPath, decisionsOf, knownDecision} from '#services/approvals'
 import {blocksModel} from '#services/live-pages'
@@ -13,7 +14,7 @@ import {copyYear} from './answer.actions.ts'
 import {canTake, type Step, scoreRange} from './assessment.actions.ts'
 import {profileBlocks, scoreTable} from './pmqa.paper.ts'
 import {standingNow, twoYears} from './pmqa.store.ts'
-import {answerParts, hasReached, type Profile, pmqaItemPath, pmqaYearPath, stages} from './pmqa.ts'
+import {answerParts, hasReached, pmqaItemPath, pmqaYearPath, stages} from './pmqa.ts'
 import {asIndicator, formatScore, isShut} from './score.ts'
 import {describeBasis} from './score-basis.ts'
 import {type Criterion, gapOf, type Standing} from './standing.ts'
@@ -179,7 +180,7 @@ async function item(reading: Reading, row: ItemTable): Promise<ItemSection> {
     last && last.basis.kind !== 'unconfirmed' && hasReached(last.stage, 'approved')
       ? (last.assessedItems.get(row.code) ?? last.computed?.items.get(row.code))
       : undefined
-  const ties: (keyof Profile)[] = JSON.parse(criterion.answer?.ties ?? '[]')
+  const ties = readJson(criterion.answer?.ties ?? '[]')
   const actions = now.plan.filter((each) => gapOf(each) === row.code && can(caller.ability, 'read', itemSubject, each))
   const model = {
     score: scoreText(now.computed?.items.get(row.code)),

@@ -1,7 +1,7 @@
 // The self-assessment on paper: its scores for the governor and as a live page, and the document of its answers.
 
 import {type Deps, type Reader, type Translate, translator} from '#core'
-import {notFound} from '#lib'
+import {notFound, readJson} from '#lib'
 import {directoryOn} from '#modules/personnel'
 import {
   type ApprovalKind,
@@ -18,21 +18,13 @@ import {
   stepsOf,
   text,
 } from '#services/approvals'
-import {type DocumentTemplate, shippedBody} from '#services/documents'
+import {type DocumentTemplate, readSignatureLines, shippedBody} from '#services/documents'
 import {type Block, blocksModel, type LivePage} from '#services/live-pages'
 import {duties, dutyById} from '../duty.store.ts'
 import {dutyPath, dutySubject, itemPath} from '../duty.ts'
 import {decided, redateReview, reopenApproval, review} from './assessment.actions.ts'
 import {standingById, twoYears} from './pmqa.store.ts'
-import {
-  type AssessmentTable,
-  answerParts,
-  hasReached,
-  pageLimits,
-  pmqaMatter,
-  profileParts,
-  type Staff,
-} from './pmqa.ts'
+import {type AssessmentTable, answerParts, hasReached, pageLimits, pmqaMatter, profileParts} from './pmqa.ts'
 import {bandOf, formatScore} from './score.ts'
 import {describeBasis, parseTypedTotals, type Totals} from './score-basis.ts'
 import type {Criterion, Standing} from './standing.ts'
@@ -79,7 +71,7 @@ export const scorePage: LivePage = async ({db, provinceId, fiscalYear, t}) => {
 }
 
 export function profileBlocks(row: AssessmentTable | undefined, t: Translate): Block[] {
-  const staff: Staff[] = JSON.parse(row?.staff ?? '[]')
+  const staff = readJson(row?.staff ?? '[]')
   const total = staff.reduce((all, {count}) => all + count, 0)
   const table = {
     head: [t('pmqa.staff.kind'), t('pmqa.staff.level'), t('pmqa.staff.count')],
@@ -103,7 +95,7 @@ function evidenceLine({evidence}: Criterion): string {
 function itemSheet({marks, computed}: Standing, criterion: Criterion, evidence = evidenceLine(criterion)) {
   const {code, title} = criterion.item
   const counts = (computed && marks.items.find((item) => item.code === code)?.counts) ?? []
-  const ties: string[] = JSON.parse(criterion.answer?.ties ?? '[]')
+  const ties = readJson(criterion.answer?.ties ?? '[]')
   return {
     name: `${code} ${title}`,
     score: computed && formatScore(computed.items.get(code) ?? 0),
@@ -157,7 +149,7 @@ async function drawDocument(deps: Deps, db: Reader, id: string) {
   const frozen = request && namesOf(request)
   const signed = request && (await findApprovingStep(db, request.id))
   const signature: string[] = signed?.signature
-    ? JSON.parse(signed.signature)
+    ? readSignatureLines(signed.signature)
     : [nameLine(await holderName(deps, db, 'governor', unitId)), postOf('governor', names)]
   const model = {
     title: markAmendment(titleOf(now), request ? frozen?.amendment : await countApprovals(db, id)),

@@ -1,9 +1,10 @@
 import {type Batch, type Reader, readBatch, translator, withEvents} from '#core'
+import {readJson} from '#lib'
 import {leftService} from '#modules/personnel'
 import {inThaiOrder} from '#thai'
 import {dutyById, dutyOfYear} from '../duty.store.ts'
 import {type DutyTable, dutySubject, itemSubject} from '../duty.ts'
-import type {Claims, Staff} from './pmqa.ts'
+import type {Staff} from './pmqa.ts'
 import {formatScore} from './score.ts'
 import type {TypedTotals} from './score-basis.ts'
 import {type Standing, standingOf} from './standing.ts'
@@ -11,7 +12,7 @@ import {type Standing, standingOf} from './standing.ts'
 const thai = translator('th')
 
 function describeTotals(json: string): string[] {
-  const {overall, categories}: TypedTotals = JSON.parse(json)
+  const {overall, categories} = readJson<TypedTotals>(json)
   return [
     formatScore(overall),
     ...Object.entries(categories).map(([number, score]) => `${thai('pmqa.category')} ${number}: ${formatScore(score)}`),
@@ -23,11 +24,11 @@ export const assessments = withEvents('pmqaAssessment', {
   of: 'dutyId',
   event: 'duties.duty',
   say: {
-    staff: (json) => (JSON.parse(json) as Staff[]).reduce((all, {count}) => all + count, 0),
+    staff: (json) => readJson(json).reduce((all, {count}) => all + count, 0),
     ownTotals: describeTotals,
     assessorTotals: describeTotals,
     assessorScores: (json) =>
-      Object.entries<number>(JSON.parse(json)).map(([code, score]) => `${code}: ${formatScore(score)}`),
+      Object.entries(readJson<Record<string, number>>(json)).map(([code, score]) => `${code}: ${formatScore(score)}`),
   },
   // the verb tells the state; score and indicator are told in words
   unlogged: ['state', 'marks', 'indicatorId'],
@@ -39,9 +40,9 @@ export const answers = withEvents('pmqaAnswer', {
   event: 'duties.item',
   as: {outcome: 'reached'},
   say: {
-    ties: (json) => (JSON.parse(json) as string[]).map((part) => thai(`duty.field.${part}`)),
+    ties: (json) => readJson(json).map((part) => thai(`duty.field.${part}`)),
     claims: (json) =>
-      Object.entries(JSON.parse(json) as Claims).map(([point, by]) => (by ? point : `${point} (${thai('pmqa.bare')})`)),
+      Object.entries(readJson(json)).map(([point, by]) => (by ? point : `${point} (${thai('pmqa.bare')})`)),
   },
   unlogged: ['dutyId'],
 })

@@ -1,4 +1,6 @@
 // The province's self-assessment by PMQA 4.0: one for a year's duty, with an answer to each listed item.
+
+import type {Json} from '#lib'
 import type {Day} from '#thai'
 import {dutyPath, itemPath} from '../duty.ts'
 
@@ -39,7 +41,7 @@ export type AssessmentTable = OfYear &
   Profile & {
     state: Stage
     /** JSON: `Staff[]` on the day the profile was updated. */
-    staff: string
+    staff: Json<Staff[]>
     profileUpdatedOn: Day | null
     reviewedOn: Day | null
     /** JSON: the `Marks` that were reviewed. They stay, whatever becomes of evidence or list. */
@@ -50,7 +52,7 @@ export type AssessmentTable = OfYear &
     firstSubmittedOn: Day | null
     assessedOn: Day | null
     /** JSON: hundredths by code, of the items that the assessor scored otherwise. */
-    assessorScores: string | null
+    assessorScores: Json<Record<string, number>> | null
     /** JSON: the `TypedTotals` of the self-assessment and of the assessor. */
     ownTotals: string | null
     assessorTotals: string | null
@@ -63,9 +65,9 @@ export type AnswerTable = OfYear &
   Texts & {
     itemId: string
     /** JSON: the parts of the profile that it answers to. */
-    ties: string
+    ties: Json<(keyof Profile)[]>
     /** JSON: `Claims`. */
-    claims: string
+    claims: Json<Claims>
   }
 
 /** By the words of each check point that is met: the id of its evidence, or '' while it has none. */

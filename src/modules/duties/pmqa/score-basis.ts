@@ -1,5 +1,6 @@
 // Decides whether a year's score is typed or computed, and says what the score rests on.
 import type {Translate} from '#core'
+import {readJson} from '#lib'
 import type {Day} from '#thai'
 import type {DutyTable} from '../duty.ts'
 import {isDoubted} from '../list/doubt.ts'
@@ -34,7 +35,7 @@ export type Totals = {origin: ScoreBasis['kind']; overall: number; categories: M
 
 export function parseTypedTotals(json: string | null | undefined): Totals | null {
   if (!json) return null
-  const {overall, categories}: TypedTotals = JSON.parse(json)
+  const {overall, categories} = readJson<TypedTotals>(json)
   const entries = Object.entries(categories).map(([number, score]) => [Number(number), score] as const)
   return {origin: 'typed', overall, categories: new Map(entries)}
 }

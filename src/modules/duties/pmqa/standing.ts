@@ -1,7 +1,9 @@
 // How a year stands: what its list asks, which check points are met, and the scores that follow.
 import {z} from 'zod'
+import {type AcceptedBy, frozenJsonReader, readJson} from '#lib'
 import type {DutyTable, EvidenceTable, ItemTable} from '../duty.ts'
-import {type AnswerTable, type AssessmentTable, answerParts, type Claims, type Stage} from './pmqa.ts'
+import {frozenMarksSchema} from './frozen-marks.schema.ts'
+import {type AnswerTable, type AssessmentTable, answerParts, type Stage} from './pmqa.ts'
 import {type Count, exact, hundredths, itemScore, type Level, totalsOf} from './score.ts'
 import {findScoreBasis, parseTypedTotals, type ScoreBasis, type Totals} from './score-basis.ts'
 
@@ -17,7 +19,7 @@ const formula = z.object({
 })
 
 export const formulaOf = ({more}: DutyTable): Pick<Marks, 'categories' | 'levels'> =>
-  formula.safeParse(JSON.parse(more)).data ?? {categories: [], levels: []}
+  formula.safeParse(readJson(more)).data ?? {categories: [], levels: []}
 
 /** `points`: those of each level. `pages`: live pages that are offered as their evidence. */
 const criterion = z.object({
@@ -36,6 +38,11 @@ export type Marks = {
   ownTotals?: string | null
 }
 
+export const readFrozenMarks = frozenJsonReader<AcceptedBy<typeof frozenMarksSchema, Marks>>(
+  'frozen marks',
+  frozenMarksSchema,
+)
+
 /** `given`: hundredths by code, which stand in place of what the check points give. */
 export function scoresOf({levels, items}: Marks, input: Readonly<Record<string, number>> = {}) {
   const other = new Map(Object.entries(input))
@@ -47,7 +54,8 @@ export function scoresOf({levels, items}: Marks, input: Readonly<Record<string, 
 }
 
 /** For an item of the plan: the code of the item whose gap it closes. */
-export const gapOf = ({listed, more}: ItemTable): string | null => (listed ? null : (JSON.parse(more).gap ?? null))
+export const gapOf = ({listed, more}: ItemTable): string | null =>
+  listed ? null : (readJson<{gap?: string}>(more).gap ?? null)
 
 export type Rows = {
   assessment: AssessmentTable | undefined
@@ -60,7 +68,7 @@ export type Rows = {
 function criterionOf(item: ItemTable, {category, points, pages}: z.output<typeof criterion>, rows: Rows) {
   const answer = rows.answers.find(({itemId}) => itemId === item.id)
   const evidence = rows.evidence.filter(({itemId}) => itemId === item.id)
-  const claims = new Map(Object.entries(JSON.parse(answer?.claims ?? '{}') as Claims))
+  const claims = new Map(Object.entries(readJson(answer?.claims ?? '{}')))
   const checks = points.map((level) =>
     level.map((point) => ({point, claimed: claims.has(point), by: evidence.find(({id}) => id === claims.get(point))})),
   )
@@ -73,7 +81,7 @@ export type Criterion = ReturnType<typeof criterionOf>
 
 /** Chooses between typed and computed scores. A score from the system of ก.พ.ร. prevails over a computed one. */
 function chooseScores(marks: Marks, {kind: origin}: ScoreBasis, assessment: AssessmentTable | undefined) {
-  const assessorScores: Record<string, number> = JSON.parse(assessment?.assessorScores ?? '{}')
+  const assessorScores = readJson(assessment?.assessorScores ?? '{}')
   const computed = origin === 'typed' ? null : {...scoresOf(marks), origin}
   const recomputed = computed && assessment?.assessorScores ? {...scoresOf(marks, assessorScores), origin} : null
   const typed = parseTypedTotals(assessment?.ownTotals)
@@ -101,7 +109,7 @@ export function standingOf(duty: DutyTable, rows: Rows) {
   const criteria: Criterion[] = []
   const wrong: string[] = levels.length > 0 ? [] : ['more']
   for (const item of rows.items.filter(({listed, state}) => listed === 1 && state !== 'dropped')) {
-    const {data} = criterion.safeParse(JSON.parse(item.more))
+    const {data} = criterion.safeParse(readJson(item.more))
     if (data && data.category <= categories.length && data.points.length === levels.length)
       criteria.push(criterionOf(item, data, rows))
     else wrong.push(item.code)
@@ -109,7 +117,7 @@ export function standingOf(duty: DutyTable, rows: Rows) {
   const items = criteria.map(({item: {code, title}, category, counts}) => ({code, title, category, counts}))
   const now = {categories, levels, items}
   const {assessment} = rows
-  const marks: Marks = assessment?.marks ? JSON.parse(assessment.marks) : now
+  const marks: Marks = assessment?.marks ? readFrozenMarks(assessment.marks) : now
   const plan = rows.items.filter(gapOf)
   const stored = assessment?.state ?? 'profile'
   const stage: Stage = stored === 'assessed' && plan.length > 0 ? 'plan-running' : stored

@@ -1,6 +1,7 @@
 // All that passes between a docket and the Damrongtham centre.
 
 import type {Deps, Reader, Tx} from '#core'
+import {readJson} from '#lib'
 import {attachAll, type CleanedUpload, cleanUploads, filesOfRecords} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
@@ -122,7 +123,7 @@ export async function newsForCentre({db}: {db: Reader}, docketIds: string[]) {
   return [...byDocket].map(([docketId, all]) => {
     const done = all.filter(({state}) => state === 'done')
     const sent = done.find(
-      ({kind, details}) => kind === 'sent-on' && (JSON.parse(details) as Details['sent-on']).route === 'service',
+      ({kind, details}) => kind === 'sent-on' && readJson<Details['sent-on']>(details).route === 'service',
     )
     return {docketId, toldOn: done.find(({kind}) => kind === 'told')?.onDay ?? null, isSent: sent !== undefined}
   })

@@ -1,5 +1,5 @@
 import type {Reader, Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, orNotFound} from '#lib'
+import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, orNotFound, readJson} from '#lib'
 import {type CleanedUpload, setUncleanAside} from '#services/files'
 import {newReceiptCode, receiptHash} from '#services/portal'
 import {hiderOf, linesOf, phraseProblems} from '#thai'
@@ -155,7 +155,7 @@ const columns = ['title', 'against', 'what', 'whenWhere', 'evidence', 'witnesses
 /** The steps that can be masked, and all texts that can. */
 export async function maskable(db: Reader, docket: DocketTable) {
   const rows = (await stepRowsOf(db, docket.id)).filter(({kind}) => kind === 'added' || kind === 'note')
-  const facts = rows.flatMap((row) => (JSON.parse(row.said) as StepSummary).map(({value}) => value))
+  const facts = rows.flatMap((row) => readJson<StepSummary>(row.said).map(({value}) => value))
   const texts = [...columns.map((name) => docket[name]), ...rows.map((row) => row.words), ...facts].filter(
     (text) => typeof text === 'string',
   )
@@ -178,7 +178,7 @@ export async function maskInDocket(tx: Tx, keys: Keys, id: string, phrases: stri
   const more = {unitId: docket.unitId, reason: hide(reason)}
   for (const row of rows) {
     // a note may hold a text as it was before a correction
-    const facts = (JSON.parse(row.said) as StepSummary).map((fact) =>
+    const facts = readJson<StepSummary>(row.said).map((fact) =>
       typeof fact.value === 'string' ? {...fact, value: hide(fact.value)} : fact,
     )
     const changes = {words: row.words && hide(row.words), said: JSON.stringify(facts)}

@@ -1,5 +1,5 @@
 // Who sent a complaint. It is kept apart from the docket, under a key that opens nothing else.
-import {type Keys, keyFor, seal, unseal} from '#lib'
+import {type Keys, keyFor, readJson, seal, unseal} from '#lib'
 import {certainMentionsOf, withoutMentions} from '#thai'
 import {docketPath} from '../docket/docket.ts'
 
@@ -51,7 +51,7 @@ export function identityOf(keys: Keys, {id, identitySealed}: ComplainantTable): 
   try {
     return identitySealed === null
       ? null
-      : JSON.parse(unseal(complainantKeys(keys), `complainant ${id}`, identitySealed))
+      : readJson<Identity>(unseal(complainantKeys(keys), `complainant ${id}`, identitySealed))
   } catch {
     return null
   }

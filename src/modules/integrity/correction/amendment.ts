@@ -10,7 +10,15 @@ import {pastGovernor} from '../power/commander.ts'
 import * as ask from '../step/ask.ts'
 import {changesFile, isOrder} from '../step/order-number.ts'
 import {thai} from '../step/paper.ts'
-import {type At, type Now, possible, type StepDocument, type StepKind, stepKind} from '../step/step.ts'
+import {
+  type At,
+  type Now,
+  possible,
+  readStepDocument,
+  type StepDocument,
+  type StepKind,
+  stepKind,
+} from '../step/step.ts'
 import {stepBody} from '../step/step-wording.ts'
 
 // both need the list of kinds, of which these two are a part
@@ -22,8 +30,10 @@ const stepIn = ({steps}: Now, id: string | undefined) => steps.find((step) => st
 const problem = (key: string): Problem[] => [{field: 'step', message: {key: `docket.problem.${key}`}}]
 
 /** Null for a step that was recorded from paper. */
-const documentOf = async ({db}: At, id: string): Promise<StepDocument | null> =>
-  JSON.parse((await stepById(db, id))?.paper ?? 'null')
+const documentOf = async ({db}: At, id: string): Promise<StepDocument | null> => {
+  const paper = (await stepById(db, id))?.paper
+  return paper ? readStepDocument(paper) : null
+}
 
 const textsIn = (part: unknown): string[] =>
   typeof part === 'object' ? Object.values(part ?? {}).flatMap(textsIn) : [cleanText(String(part))]

@@ -1,7 +1,7 @@
 // The disposal of dockets.
 // Which dockets can be put on a disposal list, or held by their number. One goes with those that were joined to it.
 import {type Ability, inBatches, type Reader, type Tx, visible} from '#core'
-import {idsOf} from '#lib'
+import {idsOf, readJson} from '#lib'
 import {forgetResults} from '#modules/compliance'
 import {type Disposable, type Ended, textsIn, wipe} from '#services/disposal'
 import type {Day} from '#thai'
@@ -33,7 +33,7 @@ const counted = 'accusedIds changes end grounds late outcome penalty penaltyStep
 
 /** It took a number of the register of orders, and its text lies nowhere else. */
 function isOrder({state, paper, details}: StepTable): boolean {
-  const {effect, orderId, outlives} = JSON.parse(details)
+  const {effect, orderId, outlives} = readJson<{effect?: unknown; orderId?: string; outlives?: boolean}>(details)
   return (
     (state === 'done' || state === 'revoked') &&
     paper !== null &&
@@ -44,7 +44,7 @@ function isOrder({state, paper, details}: StepTable): boolean {
 async function emptySteps({db}: Tx, steps: readonly StepTable[]): Promise<void> {
   const emptied = {words: null, said: '[]', typed: null, decisionId: null, withdrawnReason: null, recordedByName: ''}
   for (const step of steps) {
-    const details = JSON.stringify(JSON.parse(step.details), counted)
+    const details = JSON.stringify(readJson(step.details), counted)
     const left = {...emptied, details, ...(!isOrder(step) && {letter: null, paper: null, signature: null})}
     if (step.state === 'done' || isOrder(step))
       await db.updateTable('docketStep').set(left).where('id', '=', step.id).execute()

@@ -1,5 +1,6 @@
 import {hash} from 'node:crypto'
 import {type Ability, can, type Deps, type Reader, type RecordKind, rowById, withEvents} from '#core'
+import {readJson} from '#lib'
 import {holders} from '#services/accounts'
 import type {Person} from '#services/from-paper'
 import {docketsFor, maySome, notBarred} from './access.store.ts'
@@ -134,7 +135,7 @@ export async function dossiersOf(db: Reader, rows: readonly DocketTable[]): Prom
     byDocket(all('docketBar').selectAll().execute()),
   ])
   return rows.map((docket) => {
-    const read = (taken.get(docket.id) ?? []).map((row) => ({...row, details: JSON.parse(row.details)}) as Step)
+    const read = (taken.get(docket.id) ?? []).map((row) => ({...row, details: readJson(row.details)}) as Step)
     return {
       docket,
       accused: accused.get(docket.id) ?? [],

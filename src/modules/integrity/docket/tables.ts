@@ -1,3 +1,4 @@
+import type {Json} from '#lib'
 import type {Day} from '#thai'
 import type {StepName} from './details.ts'
 import type {Category, Channel, Desk, DocketState} from './docket.ts'
@@ -103,7 +104,7 @@ export type StepTable = Recorded & {
   /** JSON: the same for people, as `Said`. */
   said: string
   /** JSON: its form, to begin from if it is returned or corrected. */
-  typed: string | null
+  typed: Json<Record<string, unknown>> | null
   /** JSON: its `StepDocument`, and the lines under the signature. One recorded from paper has only the signer. */
   paper: string | null
   signature: string | null

@@ -10,6 +10,7 @@ import {
   postOf,
   withdrawEarlierApproval,
 } from '#services/approvals'
+import {readSignatureLines} from '#services/documents'
 import {attachAll, filesOfRecord} from '#services/files'
 import {
   markFromPaper,
@@ -305,7 +306,7 @@ export const policyDeclared: PaperAct = {
     const policy = await policies.locked(tx, entry.subjectId, null)
     const problems = policyDayProblems({...policy, ...facts}, tx.today)
     if (problems.length > 0) throw invalid(problems)
-    const signature = JSON.stringify(JSON.parse(policy.signature ?? '[]').with(0, `(${facts.signer})`))
+    const signature = JSON.stringify(readSignatureLines(policy.signature ?? '[]').with(0, `(${facts.signer})`))
     await policies.change(tx, policy, {declaredOn: facts.doneOn, signature})
     await correctEarlierApproval(tx, deps, entry, facts)
   },

@@ -1,6 +1,7 @@
 // A gift that an official or his family received. He reports it, the governor decides, and it is returned, handed over
 // to the state, or kept by custom.
 import type {Actor, DefineAbilities} from '#core'
+import {readJson} from '#lib'
 import {isOfOneRecord} from '#services/accounts'
 import {proposerActions} from '#services/approvals'
 import type {GiftTable} from './tables.ts'
@@ -35,7 +36,7 @@ export const itemKinds = [
 export const particulars = ['receiver', 'giver', 'date', 'gift', 'value', 'reason'] as const
 
 export const missingParticulars = ({itemsMissing}: Pick<GiftTable, 'itemsMissing'>): string[] =>
-  JSON.parse(itemsMissing ?? '[]')
+  readJson(itemsMissing ?? '[]')
 
 export const isIncomplete = ({itemsMissing, completedOn}: GiftTable): boolean =>
   itemsMissing !== null && completedOn === null
@@ -43,7 +44,7 @@ export const isIncomplete = ({itemsMissing, completedOn}: GiftTable): boolean =>
 /** `value` is an estimate, in satang. */
 export type Item = {what: string; kind: (typeof itemKinds)[number]; value: number}
 
-export const itemsOf = ({items}: Pick<GiftTable, 'items'>): Item[] => JSON.parse(items)
+export const itemsOf = ({items}: Pick<GiftTable, 'items'>): Item[] => readJson<Item[]>(items)
 
 export const giftName = (gift: Pick<GiftTable, 'items'>): string => {
   const [first, ...others] = itemsOf(gift)

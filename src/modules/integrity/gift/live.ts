@@ -1,5 +1,7 @@
 // The policy and the gifts of a year as everybody may read them: no name, no giver, no single gift.
+
 import {deletedOfYear} from '#services/disposal'
+import {readSignatureLines} from '#services/documents'
 import type {LivePage} from '#services/live-pages'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {giftsOfYear, policiesDeclared} from './gift.store.ts'
@@ -18,7 +20,7 @@ export const policyPage: LivePage = async ({deps, db, provinceId, fiscalYear}) =
   return [
     {heading: policyTitle(fiscalYear)},
     ...paragraphsOf(policy).map((text) => ({text})),
-    {text: `ประกาศ ณ วันที่ ${long(day)} ${JSON.parse(signature ?? '[]').join(' ')}`},
+    {text: `ประกาศ ณ วันที่ ${long(day)} ${readSignatureLines(signature ?? '[]').join(' ')}`},
     {
       heading: 'การรับทรัพย์สินหรือประโยชน์อื่นใดโดยธรรมจรรยา',
       text: `มาตรา 128 แห่งพระราชบัญญัติประกอบรัฐธรรมนูญว่าด้วยการป้องกันและปราบปรามการทุจริต พ.ศ. 2561 ห้ามเจ้าพนักงานของรัฐรับทรัพย์สินหรือประโยชน์อื่นใดจากผู้ใด เว้นแต่ที่ควรได้ตามกฎหมาย หรือรับโดยธรรมจรรยาตามหลักเกณฑ์ของคณะกรรมการ ป.ป.ช. และใช้บังคับต่อไปอีก ${law('yearsAfterLeaving', day)} ปีหลังพ้นจากการเป็นเจ้าพนักงานของรัฐ`,

@@ -1,6 +1,7 @@
 // The No Gift Policy as a paper for the governor, and as the announcement that he signs.
+
 import {type ApprovalKind, holderName, lines, nameLine, officeNames, postOf} from '#services/approvals'
-import {type DocumentTemplate, type RequireAuthor, shippedBody} from '#services/documents'
+import {type DocumentTemplate, type RequireAuthor, readSignatureLines, shippedBody} from '#services/documents'
 import {formatDay} from '#thai'
 import {policies, policyById} from './gift.store.ts'
 import {policiesPath, policyMatter, policyPath, policySubject} from './gift.ts'
@@ -36,7 +37,7 @@ export const policySheet: DocumentTemplate = {
       closing: /^\s*จึง(ขอ)?ประกาศ/m.test(policy.words) ? null : 'จึงประกาศให้ทราบและถือปฏิบัติโดยทั่วกัน',
       date: declaredOn && formatDay(declaredOn, 'th', 'long'),
       signature: signature
-        ? JSON.parse(signature)
+        ? readSignatureLines(signature)
         : [
             nameLine(await holderName(deps, db, 'governor', unitId, declaredOn ?? undefined)),
             postOf('governor', names),

@@ -1,3 +1,4 @@
+import type {Json} from '#lib'
 import type {Day} from '#thai'
 
 declare module '#core' {
@@ -24,7 +25,7 @@ export type GiftTable = Own & {
   ofGovernor: number
   reportedOn: Day
   /** The required particulars that the report lacked, as a JSON list, and the date on which they were supplied. */
-  itemsMissing: string | null
+  itemsMissing: Json<string[]> | null
   completedOn: Day | null
   receivedOn: Day
   giver: string

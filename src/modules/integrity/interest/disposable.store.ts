@@ -1,5 +1,6 @@
 // An interest that has ended or was withdrawn goes, with what the history of its official says of it.
 import type {Reader} from '#core'
+import {readJson} from '#lib'
 import {deletedWhole, wipePayloads} from '#services/disposal'
 import {interests} from './interest.store.ts'
 import {interestSubject} from './interest.ts'
@@ -52,7 +53,7 @@ async function eventsOf(db: Reader, row: InterestTable): Promise<string[]> {
     .where('subjectId', '=', row.officialId)
     .orderBy('event.id', 'desc')
     .execute()
-  const events = payloads.map(({id, body}) => ({...JSON.parse(body), id}))
+  const events = payloads.map(({id, body}) => ({...readJson<Omit<LoggedEvent, 'id'>>(body), id}))
   const all = await db.selectFrom('interest').selectAll().where('officialId', '=', row.officialId).execute()
   const ofOthers = all.flatMap((other) => (other.id === row.id ? [] : eventsAbout(other, events)))
   return eventsAbout(row, events).filter((id) => !ofOthers.includes(id))

@@ -9,6 +9,7 @@ import {
   planDiscipline,
   revertDiscipline,
 } from '#modules/personnel'
+import {readSignatureLines} from '#services/documents'
 import {orderRegister, takeNumber, writtenNumber} from '#services/registers'
 import {type Day, formatDay} from '#thai'
 import {act} from '../acts.ts'
@@ -168,7 +169,7 @@ export async function enter(tx: Tx, at: At, {id, onDay}: Step, entered: Entered)
   const provinceId = at.docket.unitId
   const row = await steps.locked(tx, id, null)
   const discipline = disciplineOf(at, onDay, {kind, cut, effect})
-  const signature = JSON.parse(row.signature ?? '[]') as string[]
+  const signature = readSignatureLines(row.signature ?? '[]')
   const paperNumber = at.fromPaper ? row.letter : null
   const order =
     discipline && (await orderDiscipline(tx, at.deps, {...discipline, ...said, provinceId, signature, paperNumber}))

@@ -1,6 +1,6 @@
 // A case before the committee: its place on an agenda, and its file.
 import {type Deps, type Reader, recordSeen} from '#core'
-import {conflict, idsOf, notFound, orNotFound} from '#lib'
+import {conflict, idsOf, notFound, orNotFound, readJson} from '#lib'
 import {itemBefore, mattersOf, meetingsAhead, placePastSecretary} from '#modules/committee'
 import {showIssued} from '#services/documents'
 import {fileById, filesForMany, sendFile} from '#services/files'
@@ -9,7 +9,7 @@ import {type Ctx, field, pageHead, type Routes, show, translatorFor} from '#web'
 import {dockets, dossierOf, stepRowsOf} from '../docket/docket.store.ts'
 import {stepPath, stepSubject} from '../docket/docket.ts'
 import {docketForms} from '../docket/docket-form.ts'
-import type {Dossier} from '../docket/dossier.ts'
+import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {concernsOf} from '../docket/guard.ts'
 import {lockDocketFor, openDocket} from '../docket/lock.ts'
 import {describeSummary, stepTemplate, withPost} from '../step/paper.ts'
@@ -124,7 +124,7 @@ async function showFile(ctx: Ctx, deps: Deps): Promise<void> {
         letter,
         words: text,
         by,
-        facts: describeSummary(JSON.parse(said), t).map((fact) => ({...fact, href: null, note: null})),
+        facts: describeSummary(readJson<StepSummary>(said), t).map((fact) => ({...fact, href: null, note: null})),
         files: (files.get(id) ?? []).map((file) => ({...file, href: `${path}/files/${file.id}`})),
         paper: paper === null ? null : `${path}/steps/${id}/paper`,
       })),

@@ -1,5 +1,6 @@
 // Reads the complaints of a fiscal year in a fixed number of queries.
 import {type Ability, type Reader, visible} from '#core'
+import {readJson} from '#lib'
 import {holders} from '#services/accounts'
 import {readSetting} from '#services/settings'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
@@ -96,7 +97,7 @@ export async function readYear(db: Reader, among: Dockets, year: number, until: 
   return rows.map((row) => ({
     ...row,
     accused: people.get(row.id) ?? [],
-    steps: (taken.get(row.id) ?? []).map((step) => ({...step, details: JSON.parse(step.details)}) as Step),
+    steps: (taken.get(row.id) ?? []).map((step) => ({...step, details: readJson(step.details)}) as Step),
   }))
 }
 

@@ -2,7 +2,7 @@
 
 import {type Reader, type Translate, translator} from '#core'
 import {type DocumentBlock, decisionsOf, namesOf, shownDocument} from '#services/approvals'
-import type {DocumentTemplate, Sheet} from '#services/documents'
+import {type DocumentTemplate, readSignatureLines, type Sheet} from '#services/documents'
 import {formatDay} from '#thai'
 import {docketById, stepById} from '../docket/docket.store.ts'
 import {docketPath, stepSubject} from '../docket/docket.ts'
@@ -10,7 +10,7 @@ import type {Dossier, Step, StepSummary} from '../docket/dossier.ts'
 import {ever, type Whose} from '../docket/standing.ts'
 import type {AccusedTable, DocketTable, StepTable} from '../docket/tables.ts'
 import {optionalText} from './ask.ts'
-import type {StepDocument} from './step.ts'
+import {readStepDocument, type StepDocument} from './step.ts'
 
 /** Official papers are in Thai for every reader. */
 export const thai = translator('th')
@@ -51,7 +51,7 @@ const isDraft = ({state}: Signed) => state === 'proposed' || state === 'returned
 
 /** Who signed a step that was recorded from paper; null for any other. */
 export const paperSigner = ({signature, decisionId}: StepTable): string | null =>
-  signature !== null && decisionId === null ? JSON.parse(signature)[0].slice(1, -1) : null
+  signature !== null && decisionId === null ? (readSignatureLines(signature)[0]?.slice(1, -1) ?? null) : null
 
 /** A memorandum to somebody who decides is signed by its writer, and by him beneath. */
 const decides = /^((รอง)?ผู้ว่าราชการ|หัวหน้าสำนักงาน)จังหวัด/
@@ -64,7 +64,7 @@ export const fullAddressee = (to: string, office: string): string =>
 function signaturesOf(step: Signed, {form, to = '', signers = [], office, proposer}: ArchivedDocument) {
   const isSubmitted = step.signature !== null || isDraft(step)
   const unsigned = [pen, ...(isSubmitted ? [`ผู้ว่าราชการ${provinceOf(office)}`] : [])]
-  const lines = step.signature === null ? unsigned : (JSON.parse(step.signature) as string[])
+  const lines = step.signature === null ? unsigned : readSignatureLines(step.signature)
   const alone = (above: string, lines: string[]) => ({beside: false, signers: [{above, lines}]})
   const above = form === 'letter' ? 'ขอแสดงความนับถือ' : ''
   const named: Signer[] = signers.map((lines) => ({above, lines}))
@@ -121,7 +121,7 @@ async function withProposer(db: Reader, step: StepTable, document: ArchivedDocum
 async function draw(db: Reader, stepId: string) {
   const step = await stepById(db, stepId)
   if (!step?.paper) return null
-  const document = await withProposer(db, step, JSON.parse(step.paper))
+  const document = await withProposer(db, step, readStepDocument(step.paper) as ArchivedDocument)
   const model = sheetOf(await docketById(db, step.docketId), document, step)
   // Once its request has ended, a paper is the text that was stored when it was proposed.
   const isFrozen = step.decisionId !== null && step.state !== 'proposed'
@@ -131,7 +131,7 @@ async function draw(db: Reader, stepId: string) {
 /** An order or letter that waits for its signature, without the mark of a draft and with its day left open. */
 export async function stepToSign(db: Reader, stepId: string, lines: string[]): Promise<Sheet | null> {
   const step = await stepById(db, stepId)
-  const document = step?.paper && (JSON.parse(step.paper) as ArchivedDocument)
+  const document = step?.paper && (readStepDocument(step.paper) as ArchivedDocument)
   if (!step || !document || (document.form !== 'order' && document.form !== 'letter')) return null
   const {recordedByName, letter} = step
   const unsigned = {recordedByName, letter, signature: JSON.stringify(lines)}

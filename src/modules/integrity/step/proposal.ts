@@ -1,6 +1,6 @@
 // A step that needs a signature goes up as any other paper does.
 import {type Deps, nobody, type Tx} from '#core'
-import {conflict, type Message, Refusal} from '#lib'
+import {conflict, type Message, Refusal, readJson} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {type ApprovalKind, changedLines, type Ended, heading, text} from '#services/approvals'
 import {shippedBody} from '#services/documents'
@@ -16,7 +16,7 @@ import {isSignerBarred} from '../power/commander.ts'
 import {type ArchivedDocument, stepTemplate, stepToSign} from './paper.ts'
 import {stepStake} from './signer.ts'
 import {follow, takeStep} from './step.actions.ts'
-import type {At, StepDocument, StepKind} from './step.ts'
+import {type At, readStepDocument, type StepDocument, type StepKind} from './step.ts'
 import {readStep} from './step-form.ts'
 import {coveringMemo, storedPaper} from './step-wording.ts'
 import {nextPlace, stepContext} from './step-write.ts'
@@ -44,7 +44,7 @@ export const proposedStep: ApprovalKind = {
     const step = await stepById(db, id)
     if (!step?.paper) return null
     const {unitId, reference} = await docketById(db, step.docketId)
-    const paper = JSON.parse(step.paper) as ArchivedDocument
+    const paper = readStepDocument(step.paper) as ArchivedDocument
     const {form, to, title, office, blocks, closing, urgency} = paper
     const opening = form === 'letter' ? `(หนังสือถึง ${to}) ${paper.opening}` : paper.opening
     const marked = `(ลับ) ${title.slice(0, 200).trim()} เรื่องที่ ${reference}`
@@ -88,7 +88,7 @@ export const proposedStep: ApprovalKind = {
       docketId,
       kind,
       accusedId,
-      body: {...JSON.parse(typed ?? '{}'), replaces: id},
+      body: {...readJson(typed ?? '{}'), replaces: id},
     })
     return (await stepById(tx.db, again))?.decisionId ?? ''
   },
@@ -107,10 +107,10 @@ async function obstaclesTo(at: At, row: StepTable, on: Day): Promise<Message[]> 
 
 /** Returns a stored paper without the office's rewording, which is no difference from the records. */
 function inShippedWording(stored: string): StepDocument {
-  const paper = JSON.parse(stored) as StepDocument
+  const paper = readStepDocument(stored)
   if (paper.wording) return {...paper, ...shippedBody(paper.wording).document}
   // Papers of earlier releases have dots where they cite an order without a number.
-  return JSON.parse(stored.replace(/ ที่ \.{20}(?= ลงวันที่)/g, ''))
+  return readStepDocument(stored.replace(/ ที่ \.{20}(?= ลงวันที่)/g, ''))
 }
 
 /** How its paper would read if the same form had been sent on its day with what the docket holds now. */
@@ -120,7 +120,7 @@ async function changedFacts(now: At, kind: StepKind, row: StepTable): Promise<Me
   const at = {...now, proposed, today: row.onDay, who: kind.about === 'docket' ? null : now.who}
   const stored = inShippedWording(row.paper)
   // its own number is taken by now
-  const body = {...JSON.parse(row.typed), ...(kind.isOrder && {letter: ''})}
+  const body = {...readJson(row.typed), ...(kind.isOrder && {letter: ''})}
   try {
     const {paper} = (await readStep(kind, {...at, proposedText: JSON.stringify(stored)}, body, [])).step
     return paper ? changedLines(stored, paper) : []

@@ -1,6 +1,7 @@
 // Who may sign a step on paper, and when a second person must compare it.
 
 import {hasRole, type Office} from '#core'
+import {readJson} from '#lib'
 import {directoryOn} from '#modules/personnel'
 import {holders} from '#services/accounts'
 import {overseers} from '#services/alerts'
@@ -82,7 +83,7 @@ export async function stepStake(typing: Typing, stepId: string): Promise<Stake> 
   if (!row) return {}
   const dossier = await dossierOf(typing.db, await docketById(typing.db, row.docketId))
   const {id, reference} = dossier.docket
-  const state = stateAfter({...row, details: JSON.parse(row.details)} as Step)
+  const state = stateAfter({...row, details: readJson(row.details)} as Step)
   const isFinal = row.kind === 'revoked' || (state !== null && (isEnd(state) || decided.includes(state)))
   const who = dossier.accused.find((each) => each.id === row.accusedId)
   const alert = {key: 'dockets.alert.decidedOnPaper', values: {step: {key: `docket.step.${row.kind}`}}}
@@ -94,7 +95,7 @@ export async function stepStake(typing: Typing, stepId: string): Promise<Stake> 
     facts: [
       {label: 'docket.one', value: reference},
       {label: 'docket.stepRecord', value: [{key: `docket.step.${row.kind}`}, ...(who ? [who.name] : [])]},
-      ...(JSON.parse(row.said) as StepSummary),
+      ...readJson<StepSummary>(row.said),
       ...(row.words ? [{label: 'docket.field.words', value: row.words}] : []),
     ],
   }

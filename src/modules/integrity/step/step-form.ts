@@ -2,7 +2,7 @@
 
 import {z} from 'zod'
 import type {Translate} from '#core'
-import {invalid, type Problem} from '#lib'
+import {invalid, type Problem, readJson} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {uploadsOf} from '#services/files'
 import {requiredScans} from '#services/from-paper'
@@ -86,8 +86,8 @@ export async function formOf(kind: StepKind, at: At, t: Translate, ctx?: Ctx) {
 /** The form of a stored step. Earlier versions did not store it: then it is read back from what stands under the step. */
 export async function storedAnswers(kind: StepKind, at: At, row: StepTable): Promise<State['body']> {
   const shared = {onDay: formatDay(row.onDay, 'th', 'numeric'), letter: row.letter ?? '', words: row.words ?? ''}
-  if (row.typed !== null) return {...JSON.parse(row.typed), ...shared}
-  const summary: StepSummary = JSON.parse(row.said)
+  if (row.typed !== null) return {...readJson(row.typed), ...shared}
+  const summary = readJson<StepSummary>(row.said)
   const answers = Object.entries(await asksOf(kind, at)).map(([name, each]) => {
     const value = summary.find(({label}) => label === labelOf(kind, name, each))?.value
     return [name, value === undefined ? (each.first ?? '') : ask.typedAgain(each, value)]

@@ -1,9 +1,10 @@
 // The editable wording of a step's paper, and of the memorandum under which an order is proposed.
+
 import {type DocumentBlock, heading, text} from '#services/approvals'
 import {shippedBody, type Wording} from '#services/documents'
 import type {Dossier} from '../docket/dossier.ts'
 import type {StepTable} from '../docket/tables.ts'
-import type {StepDocument} from './step.ts'
+import {readStepDocument, type StepDocument} from './step.ts'
 
 /** The name under which the wording editor knows the covering memorandum of an order. */
 export const coveringMemoName = 'docket-memo'
@@ -14,7 +15,8 @@ export function stepBody({docket}: Dossier, name: string, parts: Omit<Wording, '
   return {...document, wording}
 }
 
-export const storedPaper = ({paper}: Pick<StepTable, 'paper'>): StepDocument | null => JSON.parse(paper ?? 'null')
+export const storedPaper = ({paper}: Pick<StepTable, 'paper'>): StepDocument | null =>
+  paper === null ? null : readStepDocument(paper)
 
 const byVirtueOf = (block: DocumentBlock) =>
   block.kind === 'text' ? /^อาศัยอำนาจ(.*?)( ผู้ว่าราชการจังหวัด| จึง|$)/s.exec(block.text)?.[1] : undefined

@@ -1,5 +1,5 @@
 import type {Deps, Tx} from '#core'
-import {conflict, invalid, notFound} from '#lib'
+import {conflict, invalid, notFound, readJson} from '#lib'
 import {renewAbilities} from '#services/accounts'
 import {propose, withdrawReturned} from '#services/approvals'
 import {archiveIssued, copyWording, rewordedBody} from '#services/documents'
@@ -19,7 +19,7 @@ import {pastGovernor} from '../power/commander.ts'
 import {changesFile, isOrder, orderNumberProblems, registerOrderNumber} from './order-number.ts'
 import {stepTemplate} from './paper.ts'
 import {stepPower} from './signer.ts'
-import type {At, Now, StepKind} from './step.ts'
+import type {At, Draft, Now, StepKind} from './step.ts'
 import {readStep} from './step-form.ts'
 import {coveringMemo, storedPaper} from './step-wording.ts'
 import {stepContext, writeStep} from './step-write.ts'
@@ -156,7 +156,10 @@ export async function follow(tx: Tx, at: At, id: string): Promise<void> {
 
 /** A number that the register gave was not typed, so it needs no correction. */
 export const mayNumber = ({state, kind, paper, details}: StepTable): boolean =>
-  state === 'done' && paper !== null && Boolean(kindOf(kind)?.letter) && !changesFile({details: JSON.parse(details)})
+  state === 'done' &&
+  paper !== null &&
+  Boolean(kindOf(kind)?.letter) &&
+  !changesFile({details: readJson<Draft['details']>(details)})
 
 type Numbering = {letter: string; reason: string | null}
 

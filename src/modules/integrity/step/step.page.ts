@@ -1,6 +1,7 @@
 // The steps of a docket on its page, and those that can be taken now.
 
 import type {Actor, Reader, Translate} from '#core'
+import {readJson} from '#lib'
 import {decisionPath} from '#services/approvals'
 import type {ShownFile} from '#services/files'
 import type {SignerNotes} from '#services/from-paper'
@@ -9,7 +10,7 @@ import {mayAmend} from '../correction/amendment.ts'
 import {mayCorrect, mayWithdraw} from '../correction/correction.ts'
 import type {StepLink} from '../docket/docket.page.ts'
 import {newStepPath, stepPath, withParam} from '../docket/docket.ts'
-import type {Dossier} from '../docket/dossier.ts'
+import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import type {Opened} from '../docket/lock.ts'
 import type {StepTable} from '../docket/tables.ts'
 import {kindOf, kinds} from '../kinds.ts'
@@ -73,7 +74,7 @@ function shownStep(opened: Opened, row: StepTable, files: ShownFile[], noteOn: S
     withdrawnReason,
     by: row.recordedByName,
     fromPaper: signer === null ? null : {signer, recordedAt: row.recordedAt, note: noteOn(signer, onDay)},
-    facts: describeSummary(JSON.parse(row.said), t).map((fact) => ({...fact, href: null, note: null})),
+    facts: describeSummary(readJson<StepSummary>(row.said), t).map((fact) => ({...fact, href: null, note: null})),
     files,
     paper: row.paper === null ? null : `${path}/paper`,
     decision: state === 'proposed' && allowed.edit && row.decisionId ? decisionPath(row.decisionId) : null,

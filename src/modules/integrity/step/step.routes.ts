@@ -1,7 +1,7 @@
 import {type Deps, recordSeen} from '#core'
-import {conflict, newId, notFound} from '#lib'
+import {conflict, newId, notFound, readJson} from '#lib'
 import {showIssued} from '#services/documents'
-import {type Ctx, formModel, queryOf, type Routes, translatorFor} from '#web'
+import {type Ctx, type FormValues, formModel, queryOf, type Routes, translatorFor} from '#web'
 import {consequences} from '../correction/consequences.ts'
 import {showOrderLeft} from '../disposal/destroyed.routes.ts'
 import {knownDocket} from '../docket/access.store.ts'
@@ -46,7 +46,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       const {from, step} = queryOf(ctx)
       const {fields, first} = await formOf(kind, at, t, ctx)
       const earlier = from === undefined ? null : (await stepIn(deps, at, from)).typed
-      const values = state.values ?? (earlier ? JSON.parse(earlier) : {...first, step})
+      const values = state.values ?? (earlier ? (readJson(earlier) as FormValues) : {...first, step})
       const shown = await page()
       const replaces = from ?? ctx.state.body.replaces
       return {

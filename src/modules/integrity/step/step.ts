@@ -1,6 +1,6 @@
 // A kind of step says when it can be taken, what its form asks, which paper it makes and what follows from it.
 import type {Ability, Deps, Reader, Tx} from '#core'
-import type {Message, Problem} from '#lib'
+import {type AcceptedBy, frozenJsonReader, type Message, type Problem} from '#lib'
 import type {DocumentBody} from '#services/approvals'
 import type {Wording} from '#services/documents'
 import type {Day} from '#thai'
@@ -10,6 +10,7 @@ import type {Details, StepName} from '../docket/details.ts'
 import type {Dossier, Step, StepSummary} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import type {Answers, Asks} from './ask.ts'
+import {stepDocumentSchema} from './step-document.schema.ts'
 
 /** A docket on a day, for one accused or as a whole. */
 export type Now = Dossier & {who: AccusedTable | null; today: Day}
@@ -43,6 +44,11 @@ export type StepDocument = DocumentBody & {
   /** The shipped text and the facts of its body. Minutes, receipts and prescribed forms have none. */
   wording?: Wording
 }
+
+export const readStepDocument = frozenJsonReader<AcceptedBy<typeof stepDocumentSchema, StepDocument>>(
+  'step document',
+  stepDocumentSchema,
+)
 
 /** What the form has of the fields that many steps share. */
 export type Shared = Pick<Draft, 'onDay' | 'letter' | 'words'> & {uploads: readonly Upload[]}

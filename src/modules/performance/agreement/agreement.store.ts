@@ -11,7 +11,7 @@ import {
   visible,
   type Writer,
 } from '#core'
-import {conflict} from '#lib'
+import {conflict, readJson} from '#lib'
 import {leftService, unitNameOn, yearEndOf} from '#modules/personnel'
 import {isAuthor} from '#services/approvals'
 import {maxOpenItems} from '#web'
@@ -36,7 +36,7 @@ export const agreements = entity('agreement', {
     ),
   },
   as: {makerName: 'maker', receiverName: 'receiver', scale: 'scoreScale', signedOn: 'day'},
-  say: {framework: (framework) => frameworkName(framework, 'th'), periods: (periods) => JSON.parse(periods).join(', ')},
+  say: {framework: (framework) => frameworkName(framework, 'th'), periods: (periods) => readJson(periods).join(', ')},
   // the maker is told by name, the decision is a record of its own
   unlogged: ['officialId', 'state', 'receiverSignedOn', 'decisionId'],
 })

@@ -1,5 +1,6 @@
 // คำรับรองการปฏิบัติราชการ: what one side promises another for a fiscal year, and the indicators that measure it.
 import type {Translate} from '#core'
+import {readJson} from '#lib'
 import type {SignedSide} from '#services/approvals'
 import {frameworkOf, frameworks, type Level} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
@@ -22,7 +23,7 @@ export const agreementKinds = frameworks.flatMap(({framework, levels}) =>
 /** Whether a person gives the agreement, and not the head of a unit for the unit. */
 export const isPersonal = (level: Level): boolean => level === 'group' || level === 'person'
 
-export const periodsOf = ({periods}: Pick<AgreementTable, 'periods'>): number[] => JSON.parse(periods) as number[]
+export const periodsOf = ({periods}: Pick<AgreementTable, 'periods'>): number[] => readJson(periods)
 
 /** Whether everybody who uses this program has signed. */
 export const isInForce = ({state}: Pick<AgreementTable, 'state'>): boolean =>

@@ -1,15 +1,23 @@
 // What a new edition of an agreement changes: its scale and periods, and indicators that are added, dropped, or given
 // other weights or targets.
 import type {Translate} from '#core'
+import {type AcceptedBy, frozenJsonReader} from '#lib'
 import {formatValue, formatWeight} from '../decimal.ts'
 import type {Scale} from '../framework/framework.ts'
 import {isDropped} from '../indicator/indicator.ts'
 import {fractionText, periodTargetsText, rollUpText, targetsOf, withMeasurement} from '../indicator/measurement.ts'
 import type {AgreementChangeTable, AgreementTable, IndicatorTable} from '../tables.ts'
 import {periodsOf} from './agreement.ts'
+import {agreementEditionSchema} from './agreement-edition.schema.ts'
 
 /** The part of an agreement that a change may touch. `periods` are in months. */
 export type Edition = {scale: Scale; periods: number[]; indicators: IndicatorTable[]}
+
+type ReadAgreementEdition = (json: string) => AcceptedBy<typeof agreementEditionSchema, Edition>
+export const readAgreementEdition = frozenJsonReader(
+  'agreement edition',
+  agreementEditionSchema,
+) as ReadAgreementEdition
 
 export const editionOf = (row: Pick<AgreementTable, 'scale' | 'periods'>, indicators: IndicatorTable[]): Edition => ({
   scale: row.scale,
@@ -18,7 +26,7 @@ export const editionOf = (row: Pick<AgreementTable, 'scale' | 'periods'>, indica
 })
 
 function storedEdition(json: string): Edition {
-  const edition = JSON.parse(json) as Edition
+  const edition = readAgreementEdition(json)
   return {...edition, indicators: edition.indicators.map(withMeasurement)}
 }
 

@@ -1,5 +1,5 @@
 // A new form: its shares according to the register, the items each is judged by, and the superiors.
-import {newId} from '#lib'
+import {newId, readJson} from '#lib'
 import type {Day} from '#thai'
 import {formatValue} from '../decimal.ts'
 import {type Competencies, competenciesOf} from '../round/competencies.ts'
@@ -145,6 +145,6 @@ function itemsOf({competencies, house, indicators}: Making, person: Person, shar
 
 /** The targets of an indicator, the lowest level first, with their unit of measurement. */
 const targetOf = ({targets, measure}: Pick<OwnedIndicator, 'targets' | 'measure'>): string | null => {
-  const values = (JSON.parse(targets) as number[]).map((value) => formatValue(value))
+  const values = readJson<number[]>(targets).map((value) => formatValue(value))
   return values.length > 0 ? `${values.join(' / ')} ${measure}`.trim() : null
 }

@@ -1,4 +1,7 @@
 import type {Office} from '#core'
+import type {Json} from '#lib'
+import type {Competencies} from '../round/competencies.ts'
+import type {Band} from '../round/scheme.ts'
 
 declare module '#core' {
   interface Database {
@@ -39,8 +42,8 @@ export type AppraisalRoundTable = Recorded & {
   behaviourWeight: number
   probationResultsWeight: number
   probationBehaviourWeight: number
-  bands: string
-  competencies: string
+  bands: Json<Band[]>
+  competencies: Json<Competencies>
   lateLimit: number | null
   agreedBy: string
   scoredBy: string

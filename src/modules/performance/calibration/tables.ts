@@ -1,3 +1,4 @@
+import type {Json} from '#lib'
 import type {Step} from './step.ts'
 
 declare module '#core' {
@@ -54,7 +55,7 @@ export type AppraisalOpinionTable = Recorded & {
 export type AppraisalHonoursTable = Recorded & {
   id: string
   roundId: string
-  percents: string
+  percents: Json<{grade: string; percent: number}[]>
   publishedOn: string
   number: string
   version: number

@@ -4,7 +4,7 @@ import {type DocumentBody, markAmendment, toDocumentBlocks} from '#services/appr
 import {type Day, formatDay} from '#thai'
 import {scoreShown} from '../agreement/agreements.page.ts'
 import {readFrozenNotices} from './closing.store.ts'
-import type {Notice} from './closing.ts'
+import {type Notice, readClosingNotice} from './closing.ts'
 
 /** An agency's score as it is printed, or null if the agency has no score. */
 type PrintedScore = {agreementId: string; name: string; score: string | null}
@@ -14,7 +14,7 @@ export type Edition = {approvedOn: Day; scores: PrintedScore[]}
 export async function readEdition(db: Reader, decisionId: string, approvedOn: Day): Promise<Edition> {
   const scores = (await readFrozenNotices(db, decisionId)).map(({agreementId, score, notice}) => ({
     agreementId,
-    name: (JSON.parse(notice) as Notice).agency,
+    name: readClosingNotice(notice).agency,
     score: scoreShown(score),
   }))
   return {approvedOn, scores}

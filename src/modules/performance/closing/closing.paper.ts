@@ -1,12 +1,13 @@
 // The closing sheet on the approval route, and the printed notice of an agency.
 import {type Reader, translator} from '#core'
 import {type ApprovalKind, shownDocument, stepsOf, yearlyDocumentRoutes} from '#services/approvals'
+import {readSignatureLines} from '#services/documents'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
 import {proposeClosing} from './closing.actions.ts'
 import {type FinalScore, findClosing, readFrozenNotices, readRequests} from './closing.store.ts'
 import {drawClosing, readClosingWarnings} from './closing.text.ts'
-import {closingPath, closingSubject, closings, type Notice} from './closing.ts'
+import {closingPath, closingSubject, closings, type Notice, readClosingNotice} from './closing.ts'
 
 export const noticeView = 'performance/closing/notice'
 
@@ -24,7 +25,13 @@ export async function readSignedNotice(db: Reader, {agreementId, decisionId, clo
   const frozen = (await readFrozenNotices(db, decisionId)).find((row) => row.agreementId === agreementId)
   const step = (await stepsOf(db, decisionId)).findLast(({outcome}) => outcome === 'approve')
   return (
-    frozen && buildNoticeSheet(agreementId, JSON.parse(frozen.notice), JSON.parse(step?.signature ?? '[]'), closedOn)
+    frozen &&
+    buildNoticeSheet(
+      agreementId,
+      readClosingNotice(frozen.notice),
+      readSignatureLines(step?.signature ?? '[]'),
+      closedOn,
+    )
   )
 }
 
@@ -50,7 +57,7 @@ export const closingApproval: ApprovalKind = {
     if (!open) return null
     return (await readFrozenNotices(db, open.id)).map(({agreementId, notice}) => ({
       view: noticeView,
-      model: buildNoticeSheet(agreementId, JSON.parse(notice), signature),
+      model: buildNoticeSheet(agreementId, readClosingNotice(notice), signature),
     }))
   },
   ended: async (tx, id, {state}) =>

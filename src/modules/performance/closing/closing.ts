@@ -1,14 +1,21 @@
 // The closing sheet of a fiscal year, on which the governor approves the final score of every agency.
 // The row only identifies the sheet. Its approval requests hold the texts, states, dates and signatures.
+
+import {z} from 'zod'
 import {entity, namesFrom, translator} from '#core'
-import {type DocumentBody, proposerActions} from '#services/approvals'
+import {frozenJsonReader} from '#lib'
+import {proposerActions} from '#services/approvals'
+import {documentBodySchema} from '#services/documents'
 import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
 
 export type ClosingKey = {unitId: string; fiscalYear: number}
 export type Closing = ClosingKey & {id: string; recordedAt: string; recordedByName: string; version: number}
 
 /** What one agency is told of its score. */
-export type Notice = {title: string; agency: string; document: DocumentBody}
+const noticeSchema = z.object({title: z.string(), agency: z.string(), document: documentBodySchema})
+export type Notice = z.infer<typeof noticeSchema>
+
+export const readClosingNotice = frozenJsonReader('closing notice', noticeSchema)
 
 declare module '#core' {
   interface Permissions {

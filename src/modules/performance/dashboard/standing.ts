@@ -1,6 +1,7 @@
 // How an indicator stands within its year: whether it was reported, how close it is to its target, and whether it
 // improves.
 
+import {readJson} from '#lib'
 import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
 import type {FinalScore} from '../closing/closing.store.ts'
 import {scoreInHundredths, timesOver, wholeWeight} from '../decimal.ts'
@@ -107,7 +108,7 @@ export function scoredAgreements(read: AgreementsRead, today: Day): ScoredAgreem
   const lastOf = ({id}: YearIndicator) => resultsOf.get(id)?.at(-1)
   return agreements.map((agreement) => {
     const {scale} = agreement
-    const ended = endedPeriod(JSON.parse(agreement.periods) as number[], agreement.fiscalYear, today)
+    const ended = endedPeriod(readJson(agreement.periods), agreement.fiscalYear, today)
     const agreed = indicatorsOf.get(agreement.id) ?? none
     const measured = agreed.map((indicator): Measured => {
       const last = lastOf(indicator)

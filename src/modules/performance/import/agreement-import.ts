@@ -1,5 +1,7 @@
 // A workbook with the indicators of a draft or the results of a period. It is read, checked and then applied as a
 // whole.
+
+import {readJson} from '#lib'
 import {agreementPath} from '../agreement/agreement.ts'
 import type {Scale} from '../framework/framework.ts'
 import type {AgreementImportTable} from '../tables.ts'
@@ -18,7 +20,7 @@ export type ImportContent =
   | {kind: 'results'; rows: ReadRow<ImportedResult>[]}
 
 export const contentOf = ({content}: Pick<AgreementImportTable, 'content'>): ImportContent =>
-  JSON.parse(content) as ImportContent
+  readJson<ImportContent>(content)
 
 export const countRows = ({rows}: ImportContent) => {
   const count = (...outcomes: ReadRow<unknown>['outcome'][]) =>

@@ -1,5 +1,6 @@
 // How an indicator is measured in each period: the targets that hold then, and the fraction that gives its result.
 import type {Translate} from '#core'
+import {readJson} from '#lib'
 import {formatValue, oneUnit, roundedOver, timesOver} from '../decimal.ts'
 import type {IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
@@ -16,16 +17,16 @@ export type Fraction = {numerator: string; denominator: string; multiplier: numb
 
 export type Targeted = Pick<IndicatorTable, 'direction' | 'targets' | 'periodTargets'>
 
-export const targetsOf = ({targets}: Pick<IndicatorTable, 'targets'>): number[] => JSON.parse(targets) as number[]
+export const targetsOf = ({targets}: Pick<IndicatorTable, 'targets'>): number[] => readJson(targets)
 
 export const periodTargetsOf = ({direction, periodTargets}: Targeted): PeriodTargets =>
-  periodTargets === null || direction === 'yes-no' ? {prorated: false, own: {}} : JSON.parse(periodTargets)
+  periodTargets === null || direction === 'yes-no' ? {prorated: false, own: {}} : readJson<PeriodTargets>(periodTargets)
 
 export const storedPeriodTargets = ({prorated, own}: PeriodTargets): string | null =>
   prorated || Object.keys(own).length > 0 ? JSON.stringify({prorated, own}) : null
 
 export const fractionOf = ({direction, fraction}: Pick<IndicatorTable, 'direction' | 'fraction'>): Fraction | null =>
-  fraction === null || direction === 'yes-no' ? null : JSON.parse(fraction)
+  fraction === null || direction === 'yes-no' ? null : readJson<Fraction>(fraction)
 
 /** Editions and sent reports keep indicators as JSON, and older ones lack these columns. */
 export const withMeasurement = (row: IndicatorTable): IndicatorTable => ({

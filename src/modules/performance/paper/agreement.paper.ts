@@ -2,6 +2,7 @@
 // Thai.
 
 import {type Reader, translator} from '#core'
+import {readJson} from '#lib'
 import {directoryOn} from '#modules/personnel'
 import {openDecision, signedSides} from '#services/approvals'
 import {
@@ -116,7 +117,7 @@ function agreementDocument(
 
 /** A yes-or-no indicator reaches either the lowest or the highest points, so the levels between stay empty. */
 function annexRow({number, name, measure, weight, direction, targets, dataSource}: IndicatorTable, levels: number) {
-  const values = JSON.parse(targets) as number[]
+  const values = readJson(targets)
   const at = (level: number): string => {
     if (direction !== 'yes-no') return values[level] === undefined ? '-' : formatValue(values[level])
     return level === 0 ? thai('layout.no') : level === levels - 1 ? thai('layout.yes') : '-'

@@ -1,5 +1,5 @@
 import {can, type Deps} from '#core'
-import {notFound} from '#lib'
+import {notFound, readJson} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {showDocument, showIssued, signerNote} from '#services/documents'
 import {type Ctx, idParam, type Routes, translatorFor} from '#web'
@@ -25,7 +25,7 @@ export function agreementDocumentRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${one}/reports/:period/print`, async (ctx) => {
     const found = await paperOf(ctx, deps)
-    const period = (JSON.parse(found.agreement.periods) as number[]).find((each) => String(each) === ctx.params.period)
+    const period = readJson(found.agreement.periods).find((each) => String(each) === ctx.params.period)
     if (period === undefined) throw notFound()
     const {report} = await periodOnPaper(deps.db, found.agreement.id, period)
     const seesDrafts = can(ctx.state.caller.ability, 'report', 'Agreement', found.agreement)

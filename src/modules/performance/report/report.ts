@@ -1,6 +1,7 @@
 // รายงานการประเมินตนเอง: what was achieved in a period, what got in the way, and what is planned next.
 
 import type {Translate} from '#core'
+import {type AcceptedBy, frozenJsonReader} from '#lib'
 import type {Day} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
 import {formatScore, formatWeight, timesOver, wholeWeight} from '../decimal.ts'
@@ -9,6 +10,7 @@ import {isDropped, weightsTotal} from '../indicator/indicator.ts'
 import {withMeasurement} from '../indicator/measurement.ts'
 import {weightedScore} from '../indicator/score.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
+import {sentProgressSchema} from './sent-progress.schema.ts'
 
 export const reportPath = (id: string, period: string | number): string => `${agreementPath(id)}/reports/${period}`
 
@@ -18,6 +20,9 @@ type Values = Record<string, number | null>
 type Sources = {of: number; values: Values; unaccounted?: Values}
 
 export type Progress = {indicator: IndicatorTable; result: IndicatorResultTable | null; sources?: Sources}
+
+type ReadSentProgress = (json: string) => AcceptedBy<typeof sentProgressSchema, Progress[]>
+export const readSentProgress = frozenJsonReader('sent progress', sentProgressSchema) as ReadSentProgress
 
 /** Every indicator that has not been dropped, with its result for the period. */
 export const progressOf = (
@@ -33,7 +38,7 @@ export const progressOf = (
 
 /** Reports that earlier versions sent lack the newer columns. */
 const storedProgress = (json: string): Progress[] =>
-  (JSON.parse(json) as Progress[]).map(({indicator, result, ...rest}) => ({
+  readSentProgress(json).map(({indicator, result, ...rest}) => ({
     ...rest,
     indicator: withMeasurement(indicator),
     result: result && {

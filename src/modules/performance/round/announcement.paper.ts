@@ -12,7 +12,7 @@ import {
   shownDocument,
   stepsOf,
 } from '#services/approvals'
-import {type DocumentTemplate, type RequireAuthor, unarchivedIn} from '#services/documents'
+import {type DocumentTemplate, type RequireAuthor, readSignatureLines, unarchivedIn} from '#services/documents'
 import {roundById, rounds} from './round.store.ts'
 import {roundMatter, roundPath, roundRecord, roundSubject} from './round.ts'
 
@@ -55,7 +55,7 @@ export const announcement: DocumentTemplate = {
       signer: postOf(office, names),
       signerName: approval?.signedByName ?? holder?.name ?? null,
       // the line between name and post, of somebody who signed in another's place
-      signedAs: (JSON.parse(approval?.signature ?? '[]') as string[]).slice(1, -1),
+      signedAs: readSignatureLines(approval?.signature ?? '[]').slice(1, -1),
       back: roundPath(id),
     }
     const name = await letterheadOf(deps, db, round.unitId)

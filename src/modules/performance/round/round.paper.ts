@@ -1,7 +1,7 @@
 // The announcement of a round as the paper that is sent up for decision.
 
 import type {Reader} from '#core'
-import {orNotFound} from '#lib'
+import {orNotFound, readJson} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
@@ -16,7 +16,6 @@ import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
 import {requireRoundAuthor} from './announcement.paper.ts'
 import {sourceDoubt} from './announcement-warnings.ts'
-import type {Competencies} from './competencies.ts'
 import {proposeRound, reopenRound, roundEnded} from './round.actions.ts'
 import {type RoundRow, roundById} from './round.store.ts'
 import {bandsOf, competenciesIn, isOfCivilServants, roundMatter, roundPath, roundSubject, schemeOf} from './round.ts'
@@ -105,9 +104,7 @@ async function drawRound(db: Reader, id: string, frozen?: ApprovalRequest['names
 
 function roundFacts(round: RoundRow, usesCivilServiceTerms: boolean): Record<string, Fact> {
   const bands = bandsOf(round)
-  const {forAll, byType} = usesCivilServiceTerms
-    ? (JSON.parse(round.competencies) as Competencies)
-    : competenciesIn(round)
+  const {forAll, byType} = usesCivilServiceTerms ? readJson(round.competencies) : competenciesIn(round)
   const days = [
     {label: 'ตกลงตัวชี้วัดภายในวันที่', value: long(round.agreedBy)},
     {label: 'ผู้ประเมินให้คะแนนภายในวันที่', value: long(round.scoredBy)},

@@ -1,7 +1,7 @@
 // A round of appraisals: the rules that are announced before it begins, and the last day of each step.
 
 import type {Translate} from '#core'
-import {codeOf} from '#lib'
+import {codeOf, readJson} from '#lib'
 import type {AppraisalRoundTable, RoundState} from '../appraisal/tables.ts'
 import type {Competencies} from './competencies.ts'
 import {type Band, type Scheme, schemeOn} from './scheme.ts'
@@ -53,13 +53,13 @@ export const roundName = (round: Named, {t}: {t: Translate}): string =>
 export const roundCode = ({id, number, fiscalYear}: Pick<AppraisalRoundTable, 'id' | 'number' | 'fiscalYear'>) =>
   `${number}/${fiscalYear}-${codeOf(id)}`
 
-export const bandsOf = ({bands}: Pick<AppraisalRoundTable, 'bands'>): Band[] => JSON.parse(bands) as Band[]
+export const bandsOf = ({bands}: Pick<AppraisalRoundTable, 'bands'>): Band[] => readJson(bands)
 
 export const isOfCivilServants = ({staffKind}: Pick<AppraisalRoundTable, 'staffKind'>): boolean =>
   staffKind === 'ข้าราชการ'
 
 /** Returns the competencies that apply in a round. Only civil servants have types of position. */
 export function competenciesIn(round: Pick<AppraisalRoundTable, 'competencies' | 'staffKind'>): Competencies {
-  const stored = JSON.parse(round.competencies) as Competencies
+  const stored = readJson(round.competencies)
   return isOfCivilServants(round) ? stored : {forAll: stored.forAll, byType: {}}
 }

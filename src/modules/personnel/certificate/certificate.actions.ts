@@ -10,6 +10,7 @@ import type {OfficialRow} from '../official/official-row.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
 import {certificateContent, certificateFrame, certificateSigners, certificateTemplate} from './certificate.paper.ts'
 import {certificates, visibleCertificate} from './certificate.store.ts'
+import type {CertificatePayload} from './certificate.ts'
 
 export const requestFields = {
   purpose: field.text(200, {label: 'certificate.purpose', help: 'certificate.purposeHelp', optional: true}),
@@ -114,7 +115,7 @@ export async function settleCertificate(
   const holder = {subject: 'Certificate', subjectId: id, label: `หนังสือรับรอง ${fullName(row)}`, on}
   const wanted: WantedNumber = typed ? {manner: 'external', number: typed, reason: null} : {manner: 'next'}
   const {number, year} = await takeNumber(tx, deps, {provinceId, code: certificateRegister}, wanted, holder)
-  const issued = {number, numberYear: year, issuedOn: on, said: JSON.stringify(payload)}
+  const issued = {number, numberYear: year, issuedOn: on, said: JSON.stringify(payload satisfies CertificatePayload)}
   await certificates.change(tx, locked, {...answered, ...issued, state: 'issued'}, 'issued', {
     unitId: row.unitId,
     after: {number: `${number}/${year}`},

@@ -1,12 +1,13 @@
 // What the files say of level, pay, decorations and penalties over the years, for all whom somebody keeps.
 
 import {type Reader, type SqlCondition, withoutIndex, yieldToEventLoop} from '#core'
-import {idsOf} from '#lib'
+import {idsOf, readJson} from '#lib'
 import {bangkokDay, type Day, fullName} from '#thai'
 import {standingOn} from '../official/moment/moment.store.ts'
 import {postName} from '../official/official.ts'
 import {leftService, suspended} from '../official/official-status.ts'
 import {type Break, breaksOf} from '../official/tenure/index.ts'
+import type {Details} from './entry.ts'
 
 export type Career = {
   id: string
@@ -109,7 +110,7 @@ async function careersOf(db: Reader, ids: string[], on?: Day): Promise<Career[]>
     const named = (kind: string, field = kind) =>
       (noted.get(row.id) ?? [])
         .filter((entry) => entry.kind === kind)
-        .map(({validFrom, details}) => ({on: validFrom ?? '', name: String(JSON.parse(details)[field] ?? '')}))
+        .map(({validFrom, details}) => ({on: validFrom ?? '', name: String(readJson<Details>(details)[field] ?? '')}))
     const posts = posted.get(row.id) ?? []
     const other = posts.findIndex(
       (each) => each.positionType !== row.positionType || each.positionLevel !== row.positionLevel,

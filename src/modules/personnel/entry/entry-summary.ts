@@ -1,8 +1,8 @@
 // Puts an entry into words: what it is, its further details, and its days.
 import {langs, type Translate, translator} from '#core'
-import {cacheFor} from '#lib'
+import {cacheFor, readJson} from '#lib'
 import {formatBaht, formatDay, fullName, type Lang} from '#thai'
-import type {Entry, EntryState} from './entry.ts'
+import type {Details, Entry, EntryState} from './entry.ts'
 import {type EntryField, type EntryKind, entryKind} from './entry-kind.ts'
 
 export type Locale = {t: Translate; lang: Lang}
@@ -88,7 +88,7 @@ export function stateOf(kind: EntryKind, state: EntryState, {t}: Locale) {
 /** The kind and the stored details of an entry as labels and values, in Thai. */
 export async function describeEntryPayload(name: string, json: string): Promise<string[][]> {
   const t = translator('th')
-  const details = JSON.parse(json)
+  const details = readJson<Details>(json)
   const fields = (entryKind(name)?.fields ?? []).flatMap((field) => {
     const text = formatEntryField(field, details[field.name] ?? null, {t, lang: 'th'})
     return text === null ? [] : [[t(`entry.field.${name}.${field.name}`), text]]

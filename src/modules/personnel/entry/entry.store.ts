@@ -1,11 +1,12 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, cachedQuery, inBatches, insertMany, type Reader, readInBatches, visible, type Writer} from '#core'
+import {readJson} from '#lib'
 import {type Day, endOfTime} from '#thai'
 import type {EntryTable} from '../tables.ts'
 import type {Details, Entry} from './entry.ts'
 import {entryKind, entryKinds} from './entry-kind.ts'
 
-const read = (row: EntryTable): Entry => ({...row, details: JSON.parse(row.details) as Details})
+const read = (row: EntryTable): Entry => ({...row, details: readJson<Details>(row.details)})
 
 /**
  * The entries of an official in these kinds that begin by a day, in order of recording, including corrected ones; also

@@ -1,7 +1,7 @@
 // The page and the paper say the same sentence of each thing.
 
 import {type Deps, type Translate, translator} from '#core'
-import type {Message} from '#lib'
+import {type Message, readJson} from '#lib'
 import {cell, type DocumentBlock, heading, letterheadOf, memo, officeNames, postOf, text} from '#services/approvals'
 import {rewordedBody} from '#services/documents'
 import {readUnitStatus, type Setback} from '#services/handover'
@@ -40,7 +40,7 @@ function linesOf({handover, person, rows, done}: HandoverView, t: Translate) {
     // the reason may tell of the successor's private ties
     if (!mayPass) return t('succession.problem.failed')
     if (!entry.problem) return t('succession.problem.failedLongAgo')
-    const {key, values} = JSON.parse(entry.problem) as Message
+    const {key, values} = readJson<Message>(entry.problem)
     return t('succession.problem.failedFor', {reason: t(key, values)})
   }
   const open = rows.map(({key, kind, item, entry, state, mayPass}) => ({

@@ -1,7 +1,7 @@
 // What rests with an official in all modules, with what was decided of each thing, and how much of it a reader sees.
 import {crc32} from 'node:zlib'
 import {type Caller, can, type Deps, modulesFor, type Reader, translator} from '#core'
-import {addMs, dayBegan, hashToken} from '#lib'
+import {addMs, dayBegan, hashToken, readJson} from '#lib'
 import {actorOfAccount, cachedCaller} from '#services/accounts'
 import type {Holder, Responsibility, ResponsibilityKind, Setback} from '#services/handover'
 import {addDays, type Day, fullName, type Lang} from '#thai'
@@ -167,7 +167,7 @@ export const mayArrange = ({from}: Handover, {ability}: Person): boolean =>
   can(ability, 'handOver', 'Official', {id: from.officialId, unitId: from.unitId})
 
 export function readsLabel({readers, officialId}: Succession, {actor}: Person): boolean {
-  const grants = (JSON.parse(readers) as Record<string, string[]>)[actor.accountId ?? '']
+  const grants = readJson<Record<string, string[]>>(readers)[actor.accountId ?? '']
   return (
     !!grants && (actor.officialId === officialId || grants.every((id) => actor.grants.some((grant) => grant.id === id)))
   )

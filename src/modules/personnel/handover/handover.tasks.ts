@@ -1,4 +1,5 @@
 import type {Recorded, Tx} from '#core'
+import {readJson} from '#lib'
 import {planJob} from '#services/jobs'
 import type {ReadTasks, Task} from '#services/tasks'
 import {fullName} from '#thai'
@@ -9,7 +10,7 @@ export const handoverTasks: ReadTasks = async ({db, clock}, {actor: {accountId}}
   (await openNotices(db))
     .filter(({steps}) => steps.includes(accountId))
     .map(({officialId, departsOn, steps, ...name}): Task => {
-      const step = (JSON.parse(steps) as Record<string, Step>)[accountId]
+      const step = readJson<Record<string, Step>>(steps)[accountId]
       const isAhead = departsOn !== null && departsOn > clock.today()
       return {
         label: {key: `succession.task.${step}`},

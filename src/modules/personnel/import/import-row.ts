@@ -1,5 +1,5 @@
 // A stored row of an import. Its content is encrypted; which columns it concerns can be queried.
-import {type Keys, openBytes, sealBytes} from '#lib'
+import {type Keys, openBytes, readJson, sealBytes} from '#lib'
 import type {CellProblem, Remark} from '#lib/tables'
 import type {Day} from '#thai'
 import {type ColumnField, columns} from '../workbook/columns.ts'
@@ -24,7 +24,7 @@ export const sealRow = (keys: Pick<Keys, 'file'>, importId: string, row: number,
   sealBytes(keys.file, purpose(importId, row), Buffer.from(JSON.stringify(content)))
 
 export const openRow = (keys: Pick<Keys, 'file'>, importId: string, row: number, sealed: Uint8Array): RowContent =>
-  JSON.parse(openBytes(keys.file, purpose(importId, row), sealed).toString('utf8'))
+  readJson<RowContent>(openBytes(keys.file, purpose(importId, row), sealed).toString('utf8'))
 
 /** A set of columns, with one bit for each in the order of the workbook, and one that marks a warning. */
 export type ColumnSet = number

@@ -1,8 +1,8 @@
 // The page of an import: what it would do or did, what prevents it, and what can be done with it.
 
 import {type Ability, can, canSome, type Translate} from '#core'
-import {type Message, newId} from '#lib'
-import type {CellProblem, Remark} from '#lib/tables'
+import {type Message, newId, readJson} from '#lib'
+import type {Remark} from '#lib/tables'
 import {isUnderWay, type JobProgress} from '#services/jobs'
 import {bangkokDay, daysBetween, formatInstant, type Lang} from '#thai'
 import {fact, formModel, pageHead} from '#web'
@@ -31,7 +31,7 @@ const fileCallouts = (row: ImportTable, t: Translate) => ({
 const clearedIn = (row: ImportTable): Remark[] => warningsOf(row).filter(isCleared)
 
 function unreadableOf({problems}: ImportTable, t: Translate) {
-  const found = JSON.parse(problems ?? '[]') as CellProblem[]
+  const found = readJson(problems ?? '[]')
   const items = found.map(({problem, hint}) => ({
     text: [problem, hint].flatMap((each) => (each ? [formatMessage(each, t)] : [])).join(' '),
     href: null,
@@ -39,7 +39,7 @@ function unreadableOf({problems}: ImportTable, t: Translate) {
   return {tone: 'attention', title: t('import.page.unreadable'), text: null, items}
 }
 
-export const warningsOf = ({warnings}: ImportTable): Remark[] => JSON.parse(warnings ?? '[]')
+export const warningsOf = ({warnings}: ImportTable): Remark[] => readJson(warnings ?? '[]')
 
 const isCleared = ({problem}: Remark): boolean => problem.key === clearedKey
 

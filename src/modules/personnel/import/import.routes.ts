@@ -1,5 +1,5 @@
 import {type Ability, canSome, type Deps, latestEvents, type Reader, recordSeen, type Translate} from '#core'
-import {forbidden, idPattern, notFound, orNotFound} from '#lib'
+import {forbidden, idPattern, notFound, orNotFound, readJson} from '#lib'
 import {rowsNamed} from '#lib/tables'
 import {timelineFor} from '#services/history'
 import {readingPanel, receiving, refusedWorkbook, sentOf, storedTable, tableUpload} from '#services/imports'
@@ -25,7 +25,7 @@ import {columns, headingOf} from '../workbook/columns.ts'
 import {openFileName, planImport, removeImport} from './import.actions.ts'
 import {importPage, stateBadge, type TouchedRowView, warningsOf} from './import.page.ts'
 import {imports, importsOf} from './import.store.ts'
-import {importPath, importsPath, mayIn, sheetsOf, type TouchedRow} from './import.ts'
+import {importPath, importsPath, mayIn, sheetsOf} from './import.ts'
 import {importDirectory} from './import-directory.ts'
 import {exampleWorkbook} from './import-example.ts'
 import {missingCallout} from './import-missing.ts'
@@ -44,7 +44,7 @@ async function touchedRowViews(
   {touched, sheets}: Pick<ImportTable, 'touched' | 'sheets'>,
 ): Promise<{count: number; rows: TouchedRowView[]} | null> {
   if (touched === null) return null
-  const {count, rows} = JSON.parse(touched) as {count: number; rows: TouchedRow[]}
+  const {count, rows} = readJson(touched)
   const shown = rows.slice(0, mostShown)
   const ids = shown.map(({officialId}) => officialId).filter((id) => id !== '')
   const officials = await visibleOfficials(db, ability, ids)

@@ -1,6 +1,7 @@
 // An import is a personnel workbook that is read, previewed and applied to the register. It may be undone later.
 
 import type {DefineAbilities} from '#core'
+import {readJson} from '#lib'
 import {registrars} from '../abilities.ts'
 import type {OfficialValues} from '../official/official-row.ts'
 
@@ -47,7 +48,7 @@ export type FieldChange = {field: ValueField; before: Value; after: Value}
 export const serializeSheets = (names: readonly string[]): string | null =>
   names.length > 1 ? JSON.stringify(names) : null
 
-export const sheetsOf = ({sheets}: {sheets: string | null}): string[] => JSON.parse(sheets ?? '[]')
+export const sheetsOf = ({sheets}: {sheets: string | null}): string[] => readJson<string[]>(sheets ?? '[]')
 
 export type TouchedRow = {row: number; officialId: string}
 

@@ -1,4 +1,6 @@
-import type {ImportOutcome, ImportState} from './import.ts'
+import type {Json} from '#lib'
+import type {CellProblem, Remark} from '#lib/tables'
+import type {ImportOutcome, ImportState, TouchedRow} from './import.ts'
 
 declare module '#core' {
   interface Database {
@@ -29,11 +31,11 @@ export type ImportTable = {
   warned: number
   columnsChanged: number
   columnsRefused: number
-  problems: string | null
-  warnings: string | null
-  touched: string | null
+  problems: Json<CellProblem[]> | null
+  warnings: Json<Remark[]> | null
+  touched: Json<{count: number; rows: TouchedRow[]}> | null
   /** The names of the sheets that were read, as JSON. */
-  sheets: string | null
+  sheets: Json<string[]> | null
   uploadedAt: string
   readAt: string | null
   appliedAt: string | null

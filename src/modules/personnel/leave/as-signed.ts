@@ -1,6 +1,7 @@
 // The parts of a leave form that follow from other records. They are frozen when it is decided.
 
 import type {Deps, Reader} from '#core'
+import {type AcceptedBy, frozenJsonReader} from '#lib'
 import {likelySigner, officeNames, penHolders, signatureLines, signerPostLines} from '#services/approvals'
 import {bangkokDay, type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, isSameName} from '#thai'
 import {directoryOn} from '../unit/unit-directory.ts'
@@ -10,6 +11,7 @@ import {daysCounted, firstHalf, type Leave, withGaps} from './days.ts'
 import {type LawDeps, type LeaveLaw, leaveLaw} from './law.ts'
 import {fiscalPeriod} from './leave.ts'
 import {type Person, unitAtDecision, withLeaves} from './person.ts'
+import {signedLeaveFormSchema} from './signed-leave-form.schema.ts'
 import type {LeaveTable} from './tables.ts'
 import {approvingUnit} from './waiting.ts'
 
@@ -85,6 +87,11 @@ async function contentOf(deps: FormDeps, person: Person, form: Form) {
   }
 }
 
+type ReadSignedLeaveForm = (
+  json: string,
+) => AcceptedBy<typeof signedLeaveFormSchema, Awaited<ReturnType<typeof contentOf>>>
+export const readSignedLeaveForm = frozenJsonReader('signed leave form', signedLeaveFormSchema) as ReadSignedLeaveForm
+
 /** The column `asSigned`. A correction of `before` keeps its statistics while they are of the same kind and day. */
 export async function frozenForm(deps: FormDeps, person: Person, form: Form, before?: LeaveTable): Promise<string> {
   const content = await contentOf(deps, person, form)
@@ -95,7 +102,7 @@ export async function frozenForm(deps: FormDeps, person: Person, form: Form, bef
 }
 
 export async function printedForm(deps: FormDeps, person: Person, row: LeaveTable): ReturnType<typeof contentOf> {
-  if (row.asSigned) return JSON.parse(row.asSigned)
+  if (row.asSigned) return readSignedLeaveForm(row.asSigned)
   // earlier releases froze nothing, but it is known which forms came later
   const wasThere = ({recordedAt}: LeaveTable) =>
     !row.decidedOn || recordedAt <= row.recordedAt || bangkokDay(recordedAt) <= row.decidedOn

@@ -1,7 +1,7 @@
 // What a half-year holds for the salary increase, from forms, totals and the agency's statement.
 
 import {inBatches, type Reader} from '#core'
-import {idsOf, sum} from '#lib'
+import {idsOf, readJson, sum} from '#lib'
 import editions from '#rules/parameters/leave-against-increase.json' with {type: 'json'}
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Calendar, type Day} from '#thai'
@@ -69,12 +69,12 @@ export function formsIncluded(
   calendar: Calendar,
   half: Period,
 ): ReturnType<typeof figuresOfForms> {
-  if (total.formsIncluded) return JSON.parse(total.formsIncluded)
+  if (total.formsIncluded) return readJson<ReturnType<typeof figuresOfForms>>(total.formsIncluded)
   const earlier = leaves.filter(({recordedAt}) => recordedAt <= total.recordedAt)
   return figuresOfForms(earlier, calendar, half)
 }
 
-export const makersOf = ({makerIds}: {makerIds: string | null}): string[] => JSON.parse(makerIds ?? '[]')
+export const makersOf = ({makerIds}: {makerIds: string | null}): string[] => readJson<string[]>(makerIds ?? '[]')
 
 /** `leaves`: the approved ones, by first day. */
 type Sources = {leaves: readonly LeaveTable[]; total: LeaveTotalTable | undefined; isComplete: boolean}

@@ -1,5 +1,5 @@
 import {type Ability, canSome, type Deps, type Translate} from '#core'
-import {notFound} from '#lib'
+import {notFound, readJson} from '#lib'
 import {readingPanel, receiving, sentOf, tableUpload} from '#services/imports'
 import {listRoutes, plainList} from '#services/lists'
 import {bangkokDay} from '#thai'
@@ -183,7 +183,9 @@ async function comparisonPage(ctx: Ctx, deps: Deps, comparison: Comparison, show
     tab(each ? `comparison.about.${each}` : 'comparison.allFields', state, each, each === about),
   )
   const isUntouched = counts.every((each) => each.state === 'open' || each.state === 'unread')
-  const fields = (JSON.parse(compared) as string[]).map((each) => t(`comparison.about.${each}`)).join(', ')
+  const fields = readJson<string[]>(compared)
+    .map((each) => t(`comparison.about.${each}`))
+    .join(', ')
   const isSettled = state !== 'open' && state !== 'unread'
   const total = among(state, about).reduce((sum, {count, own}) => sum + count - own, 0)
   const removal = {

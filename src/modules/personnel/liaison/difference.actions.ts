@@ -1,6 +1,17 @@
 // What becomes of a difference: the file is corrected as by its own form, or it is keyed there, as orders are.
 import {insertMany, type Reader, type Tx, translator} from '#core'
-import {conflict, idsOf, invalid, invalidField, type Keys, orNotFound, type Problem, Refusal, unseal} from '#lib'
+import {
+  conflict,
+  idsOf,
+  invalid,
+  invalidField,
+  type Keys,
+  orNotFound,
+  type Problem,
+  Refusal,
+  readJson,
+  unseal,
+} from '#lib'
 import {type Day, formatBaht} from '#thai'
 import {type Ticks, tickedAmong} from '#web'
 import {withEducation} from '../entry/education.ts'
@@ -120,7 +131,7 @@ async function add(tx: Tx, keys: Keys, {personSealed}: Difference, confirming: B
 
 function personIn(keys: Keys, sealed: string): Values & {nationalId: string} {
   try {
-    return JSON.parse(unseal(keys, sealedPerson, sealed))
+    return readJson<Values & {nationalId: string}>(unseal(keys, sealedPerson, sealed))
   } catch {
     throw conflict('official.reveal.unreadable')
   }

@@ -1,5 +1,6 @@
 // A difference in words.
 import {type Reader, type Translate, translator} from '#core'
+import {readJson} from '#lib'
 import {type AtColumn, problemText} from '#services/imports'
 import {formatBaht, formatDay, isDay, type Lang} from '#thai'
 import type {TickRow} from '#web'
@@ -31,7 +32,7 @@ export function differenceRow(row: Difference, locale: Locale): TickRow {
     under: officialId === null && about === 'unread' ? null : (directory.get(row.unitId)?.label ?? null),
   }
   if (about === 'unread') {
-    const problems: AtColumn[] = JSON.parse(theirs ?? '[]')
+    const problems = readJson<AtColumn[]>(theirs ?? '[]')
     return {...who, cells: [ours ?? '', problems.map((each) => problemText(each, t)).join(' / ')]}
   }
   return {

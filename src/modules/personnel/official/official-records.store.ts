@@ -2,6 +2,7 @@
 
 import {sql} from 'kysely'
 import {type Ability, type Reader, readInBatches, visible, withoutIndex} from '#core'
+import {readJson} from '#lib'
 import {type Day, fullName} from '#thai'
 import type {OfficialTable} from '../tables.ts'
 import {fileSubject} from './official.ts'
@@ -79,7 +80,7 @@ export async function relativesOf(db: Reader, officialIds: readonly string[], da
   return rows
     .filter(({validTo}) => validTo === null || validTo >= day)
     .map(({officialId, details}) => {
-      const {kinship, relative} = JSON.parse(details) as {kinship?: string; relative?: string}
+      const {kinship, relative} = readJson<{kinship?: string; relative?: string}>(details)
       return {officialId, kinship: kinship ?? '', name: relative ?? ''}
     })
 }

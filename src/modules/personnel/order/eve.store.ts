@@ -1,11 +1,15 @@
 // What the people of an order have on the day before it. Once that is on a paper for signing, it stays as printed.
 import {changeMany, type Reader, type Writer} from '#core'
+import {readJson} from '#lib'
 import {addDays} from '#thai'
 import {holdingOn} from '../official/moment/moment.store.ts'
 import {postingFields} from '../official/official-row.ts'
+import {readFrozenEve} from './frozen-eve.ts'
 import {figuresOf} from './increase/increase.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
+type Posting = Eve['postings'] extends Map<string, infer Row> ? Row : never
+type FrozenEve = Posting & {salary: number; terms?: object}
 type Lines = readonly OrderLineTable[]
 
 export type Eve = Awaited<ReturnType<typeof onEveOf>>
@@ -30,7 +34,7 @@ export async function printedEveOf(db: Reader, lines: Lines, order: OrderTable):
   )
   for (const line of lines) {
     if (isFrozen(line)) {
-      const {salary, terms, ...posting} = JSON.parse(line.eve ?? '')
+      const {salary, terms, ...posting} = readFrozenEve(line.eve ?? '') as FrozenEve
       postings.set(line.officialId, posting)
       salaries.set(line.officialId, {salary})
     } else if (line.toSalary !== null && order.salaryRoundId !== null)
@@ -51,7 +55,7 @@ export async function freezeEve(
   const {postings, salaries} = await onEveOf(db, lines, order)
   const changes = lines.map((line) => {
     const {id, eve, officialId} = line
-    const values = JSON.parse(storedEve({...postings.get(officialId), ...salaries.get(officialId)}))
+    const values = readJson<object>(storedEve({...postings.get(officialId), ...salaries.get(officialId)}))
     const next = {id, eve: JSON.stringify({...values, terms: termsOf(line)})}
     return {row: {id, eve} as OrderLineTable, next: next as OrderLineTable}
   })

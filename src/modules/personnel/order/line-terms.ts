@@ -8,6 +8,7 @@ import type {PostingColumns} from '../tables.ts'
 import {unitLetterheads} from '../unit/unit-directory.ts'
 import {type Power, powerOf} from './acting/acting.ts'
 import {onEveOf} from './eve.store.ts'
+import {readFrozenEve} from './frozen-eve.ts'
 import {orderMatter} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 import {transfersOf} from './transfer/transfer.store.ts'
@@ -86,6 +87,6 @@ export const termsSource = ({details, toDepartment, toRegisterKeeper, toPayer}: 
   JSON.stringify([details, toDepartment, toRegisterKeeper, toPayer])
 
 export function frozenLineTerms(line: OrderLineTable): LineTerms {
-  const {terms} = JSON.parse(line.eve ?? '{}') as {terms?: LineTerms & {source: string}}
+  const {terms} = readFrozenEve(line.eve ?? '{}')
   return terms?.source === termsSource(line) ? terms : belongingTerms(line, undefined)
 }

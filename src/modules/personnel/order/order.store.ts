@@ -11,6 +11,7 @@ import {
   type Writer,
   withEvents,
 } from '#core'
+import {readSignatureLines} from '#services/documents'
 import type {Day} from '#thai'
 import {type DatedKind, datedTables} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
@@ -100,7 +101,7 @@ export const approvingStep = (db: Reader, decisionId: string) =>
 
 /** The lines under the signature that approved a paper, the name in brackets first. Empty if nobody approved it. */
 export const approvingSignature = async (db: Reader, decisionId: string): Promise<string[]> =>
-  JSON.parse((await approvingStep(db, decisionId))?.signature ?? '[]') as string[]
+  readSignatureLines((await approvingStep(db, decisionId))?.signature ?? '[]')
 
 /** The day on which a paper was approved; null if nobody approved it. */
 export const approvalDay = async (db: Reader, decisionId: string | null): Promise<Day | null> =>

@@ -1,5 +1,7 @@
+import type {Json} from '#lib'
 import type {Day} from '#thai'
-import type {OrderAction, OrderKind, OrderOrigin, OrderState} from './order.ts'
+import type {OfficialRow} from '../official/official-row.ts'
+import type {LineProblem, OrderAction, OrderKind, OrderOrigin, OrderState} from './order.ts'
 
 declare module '#core' {
   interface Database {
@@ -44,7 +46,7 @@ export type OrderTable = {
   issued: number
   state: OrderState
   /** The problems that kept it from being applied on its day, as JSON. */
-  heldUp: string | null
+  heldUp: Json<LineProblem[]> | null
   decisionId: string | null
   appliedAt: string | null
   recordedBy: string | null
@@ -97,6 +99,6 @@ export type OrderLineTable = {
   /** His post and salary on the day before, as they are printed. JSON: see `eve.store.ts`. */
   eve?: string | null
   /** Former values that no dated row holds, as JSON. */
-  heldBefore: string | null
+  heldBefore: Json<Partial<OfficialRow>> | null
   appliedAt: string | null
 }

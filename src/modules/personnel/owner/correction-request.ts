@@ -1,5 +1,6 @@
 // A request for a correction: which part of his file an official means, and the values he says are right.
 
+import {readJson} from '#lib'
 import {arabicDigits, cleanLines, samePhone} from '#thai'
 import type {FormValues} from '#web'
 import {answering} from '../asks.ts'
@@ -49,7 +50,7 @@ export function requestedChangesOf(
 }
 
 export const parseChanges = (json: string | null): RequestedChanges =>
-  json === null ? {} : (JSON.parse(json) as RequestedChanges)
+  json === null ? {} : readJson<RequestedChanges>(json)
 
 /** The wanted values, with which HR's form is filled in. */
 export const wantedOf = (json: string | null): Record<string, string> =>

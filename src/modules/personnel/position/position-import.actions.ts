@@ -1,6 +1,6 @@
 // Reads a table of posts and applies it to the register.
 import {type Caller, can, canSome, type Deps, isDuplicate, type Tx, transact} from '#core'
-import {conflict, forbidden} from '#lib'
+import {conflict, forbidden, readJson} from '#lib'
 import {type Column, isNothing, type TableForm, type Vocabulary, vocabularyOf} from '#lib/tables'
 import {exportedAs, type Intake, noteRow, type Taken} from '#services/imports'
 import {isUnderWay, type JobRunner, jobProgress, planJob} from '#services/jobs'
@@ -213,7 +213,7 @@ export const applyPositions: JobRunner = async (deps, run) => {
   try {
     return await transact(deps, run.caller, async (tx) => {
       const row = await previewedImport(tx, String(run.payload.importId))
-      const {accepted} = JSON.parse(row.content) as CheckedPosts
+      const {accepted} = readJson<CheckedPosts>(row.content)
       const open = new Set((await allUnits(tx.db)).filter(({closedOn}) => closedOn === null).map(({id}) => id))
       const numbers = accepted.map(({post}) => post.number)
       const used = await usedNumbers(tx.db, numbers)

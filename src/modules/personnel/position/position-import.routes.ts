@@ -1,5 +1,5 @@
 import {canSome, type Deps, type Translate} from '#core'
-import {forbidden, type Message, orNotFound} from '#lib'
+import {forbidden, type Message, orNotFound, readJson} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {rowAt} from '#lib/tables'
 import {timelineFor} from '#services/history'
@@ -60,7 +60,7 @@ type Seen = {
 
 /** A preview. Rows with problems come first, because somebody has to correct them. */
 function positionImportPage({row, job, underWay, reading, query, t}: Seen) {
-  const content = JSON.parse(row.content) as CheckedPosts
+  const content = readJson<CheckedPosts>(row.content)
   const path = positionImportPath(row.id)
   const formatMessage = ({key, values}: Message) => t(key, values)
   const views: Record<'refused' | 'accepted', (ReadPost | RefusedPost)[]> = {

@@ -1,5 +1,6 @@
 // The columns by which the list of posts can be sorted and counted.
 import {type Ability, cached, type Deps, type Translate} from '#core'
+import {readJson} from '#lib'
 import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
 import type {Day} from '#thai'
 import {agencyColumn} from '../list-columns.ts'
@@ -7,7 +8,7 @@ import {civilServant, personnelTypes} from '../official/official.ts'
 import {occupancies} from './position.ts'
 import {levelsOf, type PositionLevel, positionTypes} from './position-level.ts'
 import {occupancyOf, rankOf} from './position-list.page.ts'
-import {listPositions} from './position-list.store.ts'
+import {listPositions, type PositionListQuery} from './position-list.store.ts'
 import {type PositionsParams, type ShownPosition, withHolders} from './read-positions.ts'
 
 /** Every level and range of levels, type by type, from the lowest level. */
@@ -33,7 +34,7 @@ function holderName({holders: [holder]}: ShownPosition): ColumnValue {
  */
 const readAllPositions = cached(
   async (db, deps: Deps, ability: Ability, query: string, needsHolders: boolean, _today: Day) => {
-    const rows = await listPositions(db, ability, JSON.parse(query), null, Number.MAX_SAFE_INTEGER)
+    const rows = await listPositions(db, ability, readJson<PositionListQuery>(query), null, Number.MAX_SAFE_INTEGER)
     if (needsHolders) return withHolders(deps, ability, rows)
     return rows.map((row): ShownPosition => ({row, holders: [], since: null}))
   },

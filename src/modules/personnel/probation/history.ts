@@ -1,5 +1,8 @@
 // Reconstructs an official's probations from the file, its former values, the dated evaluations and the orders.
+
+import {readJson} from '#lib'
 import {bangkokDay, type Day} from '#thai'
+import type {OfficialRow} from '../official/official-row.ts'
 import type {CircumstancePastTable, OfficialTable, ProbationEvaluationTable} from '../tables.ts'
 import type {OnProbation} from './probation.ts'
 
@@ -33,7 +36,8 @@ export function listProbations(
   dated: readonly ProbationEvaluationTable[],
   orders: readonly ResultOrder[],
 ): Probation[] {
-  const passedSince = ({heldBefore}: ResultOrder): Day | null => JSON.parse(heldBefore ?? '{}').onProbationSince ?? null
+  const passedSince = ({heldBefore}: ResultOrder): Day | null =>
+    readJson<Partial<OfficialRow>>(heldBefore ?? '{}').onProbationSince ?? null
   const named = [row.onProbationSince, ...orders.map(passedSince), ...dated.map(({probationSince}) => probationSince)]
   const starts = [...new Set(named)].filter((day) => day !== null).sort()
   const states = past.toSorted((one, other) => one.recordedAt.localeCompare(other.recordedAt))

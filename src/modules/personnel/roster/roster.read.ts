@@ -1,7 +1,7 @@
 // Reads the officials of a roster in turns, so that neither memory nor other people's pages suffer from a large one.
 
 import {type Ability, cached, canOn, type Deps, yieldToEventLoop} from '#core'
-import {idsOf} from '#lib'
+import {idsOf, readJson} from '#lib'
 import type {ColumnValue} from '#services/lists'
 import type {Day} from '#thai'
 import {questionOn, readStrategy} from '../official/list/list.read.ts'
@@ -106,7 +106,7 @@ const readValuedRows = cached(
     today: Day,
     names: readonly ColumnName[],
   ): Promise<ValuedRow[]> => {
-    const roster = await openRoster(deps, ability, action, JSON.parse(choice), today)
+    const roster = await openRoster(deps, ability, action, readJson<Choice>(choice), today)
     const all: ValuedRow[] = []
     for await (const rows of roster.batches()) {
       const facts = await roster.factsOf(rows, names)

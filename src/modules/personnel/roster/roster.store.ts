@@ -1,4 +1,5 @@
 import {type Reader, rawQuery} from '#core'
+import {readJson} from '#lib'
 import type {Day} from '#thai'
 import type {Details} from '../entry/entry.ts'
 import {leftService} from '../official/official-status.ts'
@@ -49,7 +50,7 @@ export async function degreesOn(db: Reader, ids: string[], day: Day) {
   const text = `select official_id as officialId, details from official_entry where official_id in (${marks})
     and kind = 'education' and superseded_at is null and coalesce(valid_from, '') <= ? order by valid_from`
   const rows = await rawQuery<{officialId: string; details: string}>(db, text, [...padded(ids), day])
-  const degrees = rows.map(({officialId, details}) => ({officialId, details: JSON.parse(details) as Details}))
+  const degrees = rows.map(({officialId, details}) => ({officialId, details: readJson<Details>(details)}))
   return Map.groupBy(degrees, ({officialId}) => officialId)
 }
 

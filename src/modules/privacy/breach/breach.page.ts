@@ -1,5 +1,5 @@
 import {type Ability, can, canSome, type Deps, type Translate, translator} from '#core'
-import {codeOf} from '#lib'
+import {codeOf, readJson} from '#lib'
 import {addDays, bangkokDay, type Day, formatDay, formatInstant, type Lang} from '#thai'
 import {pageHead} from '#web'
 import {lawOf} from '../law.ts'
@@ -83,7 +83,9 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
       .map(([name, value]) => ({label: t(`dataBreach.field.${name}`), value})),
   })
   const {riskReason, nature, contact, effects, measures, letter, lateReason, toldHow, remedy} = row
-  const kinds = (JSON.parse(row.kinds) as string[]).map((kind) => t(`dataBreach.kinds.${kind}`)).join(', ')
+  const kinds = readJson(row.kinds)
+    .map((kind) => t(`dataBreach.kinds.${kind}`))
+    .join(', ')
   // a supplement says nothing new until what was lacking is written
   const next: string[] = owed(row).map((it) => (it === 'supplement' && partsUnwritten(row).length > 0 ? 'facts' : it))
   const documentLink = (name: string, label: string) => ({

@@ -1,5 +1,5 @@
 import {type Deps, type Reader, translator} from '#core'
-import {notFound} from '#lib'
+import {notFound, readJson} from '#lib'
 import {heading, text} from '#services/approvals'
 import {
   type Authorship,
@@ -8,6 +8,7 @@ import {
   editionsOf,
   originalOf,
   type RequireAuthor,
+  readArchivedLetter,
 } from '#services/documents'
 import {bangkokDay, bangkokMinute, formatDay} from '#thai'
 import {documentView, drawLetter} from '../paper.ts'
@@ -31,7 +32,7 @@ const numbered = (parts: Record<string, string | null>) =>
   ])
 
 function natureOf({kinds, nature, persons}: BreachTable): string {
-  const named = (JSON.parse(kinds) as string[]).map((kind) => translator('th')(`dataBreach.kinds.${kind}`))
+  const named = readJson(kinds).map((kind) => translator('th')(`dataBreach.kinds.${kind}`))
   const many = persons === null ? follows : `ประมาณ ${persons.toLocaleString('en')} คน`
   return `${nature ?? follows}\nประเภทของการละเมิด: ${named.join(' ')}\nเจ้าของข้อมูลที่เกี่ยวข้อง: ${many}`
 }
@@ -57,7 +58,7 @@ async function firstNoticeReference(db: Reader, id: string): Promise<string | nu
   if (!notice) return null
   const original = await originalOf(db, notice.id)
   const {model} = await editionOf(db, 'breach-notice', id, notice.edition)
-  const number = original?.letter ?? (JSON.parse(model) as {letter: string | null}).letter
+  const number = original?.letter ?? readArchivedLetter(model).letter
   return number ? `ที่ ${number} ลงวันที่ ${formatDay(original?.signedOn ?? notice.issuedOn, 'th', 'long')}` : null
 }
 

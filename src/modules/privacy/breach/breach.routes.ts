@@ -1,5 +1,5 @@
 import {canSome, type Deps, type Translate, type Tx} from '#core'
-import {codeOf, conflict, forbidden, notFound} from '#lib'
+import {codeOf, conflict, forbidden, notFound, readJson} from '#lib'
 import {acceptedFiles} from '#lib/file-kinds'
 import {showDestroyed} from '#services/disposal'
 import {draftCallout, duplicateNumberQuestions, originalFields, showIssued} from '#services/documents'
@@ -123,7 +123,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
       ...row,
       knownOn: bangkokDay(knownAt),
       knownTime: bangkokMinute(knownAt).slice(11),
-      kinds: JSON.parse(kinds),
+      kinds: readJson(kinds),
     }),
     check: (input, row) => [...checkFacts(input, row, moment()), ...checkCompletion(input.completedOn, row)],
     ...versioned(act.changeFacts),

@@ -1,6 +1,6 @@
 // A breach of personal data: its hours from the moment the office knew, the notice, and telling those concerned.
 
-import {addMs, hourMs} from '#lib'
+import {addMs, hourMs, type Json, readJson} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import {privacyPath, type Recorded} from '../privacy.ts'
 
@@ -13,7 +13,7 @@ export type BreachTable = Recorded & {
   knownAt: string
   dueAt: string
   /** JSON. */
-  kinds: string
+  kinds: Json<string[]>
   risk: (typeof risks)[number]
   riskReason: string | null
   nature: string | null
@@ -29,7 +29,7 @@ export type BreachTable = Recorded & {
   letter: string | null
   lateReason: string | null
   /** JSON: what the latest notice lacked. */
-  partsMissing: string | null
+  partsMissing: Json<string[]> | null
   toldOn: Day | null
   toldHow: string | null
   remedy: string | null
@@ -53,7 +53,7 @@ export const partsUnwritten = (row: BreachTable): string[] =>
   noticeParts.filter((part) => row[part] === null || (part === 'nature' && row.persons === null))
 
 export const partsMissing = (row: BreachTable): string[] =>
-  row.partsMissing === null ? partsUnwritten(row) : JSON.parse(row.partsMissing)
+  row.partsMissing === null ? partsUnwritten(row) : readJson(row.partsMissing)
 
 /** Whether a letter of this date went out by the last day of the notice, or together with the notice. */
 export const isSentInTime = ({dueAt, notifiedAt}: BreachTable, day: Day): boolean =>

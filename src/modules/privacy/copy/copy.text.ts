@@ -1,7 +1,7 @@
 // Puts a person's rows into words, without what only the program needs, what opens his account, and who else is named.
 
 import {type Deps, readAreas, recordKinds, translator} from '#core'
-import {once} from '#lib'
+import {once, readJson} from '#lib'
 import {describeDifference, describeEntryPayload, readableNationalId, servesElsewhere} from '#modules/personnel'
 import {approvalKinds} from '#services/approvals'
 import {describeValue, fieldLabel, type RecordNames, subjectOfField} from '#services/history'
@@ -131,7 +131,7 @@ function textOf(deps: Deps, it: CopiedTable, row: Row, column: string, names: Re
 
 function listIn(value: unknown): unknown {
   try {
-    return typeof value === 'string' && /^\[["{\d]/.test(value) ? JSON.parse(value) : value
+    return typeof value === 'string' && /^\[["{\d]/.test(value) ? readJson<unknown>(value) : value
   } catch {
     return value
   }
@@ -142,7 +142,7 @@ async function valuesByModule({db, modules}: Deps, {table}: CopiedTable, row: Ro
   if (table === 'mandate' && row.matters) {
     const t = translator('th')
     const kinds = await approvalKinds(modules)
-    const matters: string[] = JSON.parse(String(row.matters))
+    const matters = readJson<string[]>(String(row.matters))
     const labels = matters.map((matter) => t(kinds.get(matter)?.label ?? 'mandate.unknownMatter'))
     return [['matters'], [[t('mandate.matters'), labels.join(', ')]]]
   }

@@ -2,8 +2,8 @@
 
 import type {Reader} from '#core'
 import type {Message} from '#lib'
-import {type DocumentBody, holderName, letterheadOf, memo, officeNames, postOf} from '#services/approvals'
-import {type DocumentTemplate, shippedBody, unarchivedIn} from '#services/documents'
+import {holderName, letterheadOf, memo, officeNames, postOf} from '#services/approvals'
+import {type DocumentTemplate, readDocumentBody, shippedBody, unarchivedIn} from '#services/documents'
 import {assessmentById, assessments} from './assessment.store.ts'
 import {assessmentPath, assessmentSubject, isCompleted} from './assessment.ts'
 import {
@@ -70,7 +70,7 @@ export const assessmentLetter: DocumentTemplate = {
 /** The report as it was proposed, or else as it would be proposed today; null until it is completed. */
 export async function contentNow(db: Reader, row: QualityAssessmentTable | undefined) {
   if (!row || !isCompleted(row)) return null
-  const proposed = row.document ? (JSON.parse(row.document) as DocumentBody) : null
+  const proposed = row.document ? readDocumentBody(row.document) : null
   const body = proposed ? {document: proposed} : assessmentBody(await reportedOf(db, row))
   return {unitId: row.unitId, title: assessmentTitle(row), ...body}
 }

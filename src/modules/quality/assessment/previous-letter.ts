@@ -1,6 +1,6 @@
 // The letter that sent a report to the Department before the report was amended.
 import type {Reader} from '#core'
-import {editionOf, editionsOf, lastModel, originalOf} from '#services/documents'
+import {editionOf, editionsOf, lastModel, originalOf, readArchivedLetter} from '#services/documents'
 import {formatDay} from '#thai'
 import {assessmentPath} from './assessment.ts'
 import type {QualityAssessmentTable} from './tables.ts'
@@ -19,7 +19,7 @@ export async function findPreviousLetter(db: Reader, row: QualityAssessmentTable
   const {model} = await editionOf(db, letterKind, id, previous.edition)
   const original = await originalOf(db, previous.id)
   return {
-    number: original?.letter ?? (JSON.parse(model) as {letter: string | null}).letter,
+    number: original?.letter ?? readArchivedLetter(model).letter ?? null,
     day: original?.signedOn ?? previous.issuedOn,
     href: `${assessmentPath(id)}/letter?edition=${previous.edition}`,
     isLatest: previous === editions.at(-1),

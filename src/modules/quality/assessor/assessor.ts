@@ -1,4 +1,6 @@
 // External assessors, and their part in an assessment.
+
+import {readJson} from '#lib'
 import type {Day} from '#thai'
 import {assessmentPath} from '../assessment/assessment.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
@@ -19,10 +21,9 @@ export const assessorRoles = ['member', 'lead'] as const
 export const mostMonths = 12
 
 export const qualificationsOf = ({qualifications: stored}: Pick<AssessorTable, 'qualifications'>): Qualification[] =>
-  JSON.parse(stored) as Qualification[]
+  readJson<Qualification[]>(stored)
 
-export const namesakesOf = ({namesakes}: Pick<AssessorTable, 'namesakes'>): string[] =>
-  JSON.parse(namesakes) as string[]
+export const namesakesOf = ({namesakes}: Pick<AssessorTable, 'namesakes'>): string[] => readJson(namesakes)
 
 export const linesOf = (text: string | null): string[] =>
   (text ?? '')

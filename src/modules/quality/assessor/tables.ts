@@ -1,3 +1,4 @@
+import type {Json} from '#lib'
 import type {Recorded} from '../assessment/tables.ts'
 
 declare module '#core' {
@@ -26,7 +27,7 @@ export type AssessorTable = Recorded & {
   kin: string | null
   assessedByUsOn: string | null
   officialId: string | null
-  namesakes: string
+  namesakes: Json<string[]>
   version: number
 }
 

@@ -8,7 +8,15 @@ import {assessments} from '../assessment/assessment.store.ts'
 import {assessmentSubject, isCompleted, isSelf} from '../assessment/assessment.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {deleteSampled, sampled, sampledOf, sampleOf, samples} from './engagement-sample.store.ts'
-import {drawEngagements, type Member, nextOf, populationHash, populationOf, strataKinds} from './engagement-sample.ts'
+import {
+  drawEngagements,
+  type Member,
+  nextOf,
+  populationHash,
+  populationOf,
+  readSamplePopulation,
+  strataKinds,
+} from './engagement-sample.ts'
 import type {SampledEngagementTable} from './tables.ts'
 
 const mostSampled = 200
@@ -108,7 +116,7 @@ async function nextInStratum(
   stratum: string,
   all: readonly SampledEngagementTable[],
 ): Promise<Member | null> {
-  const members = JSON.parse(population) as Member[]
+  const members = readSamplePopulation(population)
   const now = await engagementsById(tx.db, idsOf(members))
   const gone = members
     .filter(({id}) => now.get(id)?.state === 'cancelled' || now.get(id)?.destroyedOn)

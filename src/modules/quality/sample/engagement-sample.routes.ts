@@ -11,7 +11,7 @@ import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {externalAssessmentOf, requireUncompleted} from '../assessor/external-assessment-of.ts'
 import {addSampled, drawFields, drawForAssessment, replaceSampled} from './engagement-sample.actions.ts'
 import {sampledOf, sampleOf} from './engagement-sample.store.ts'
-import {type Member, samplePath} from './engagement-sample.ts'
+import {readSamplePopulation, samplePath} from './engagement-sample.ts'
 import type {EngagementSampleTable, SampledEngagementTable} from './tables.ts'
 
 type EngagementSamplePageData = {
@@ -101,7 +101,7 @@ function factsOf(sample: EngagementSampleTable, lang: PageReader['lang'], t: Tra
 }
 
 function strataOf(sample: EngagementSampleTable, rows: readonly SampledEngagementTable[], t: Translate) {
-  const strata = Map.groupBy(JSON.parse(sample.population) as Member[], ({stratum}) => stratum)
+  const strata = Map.groupBy(readSamplePopulation(sample.population), ({stratum}) => stratum)
   return [...strata]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([stratum, members]) => ({

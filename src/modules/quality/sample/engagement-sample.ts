@@ -1,5 +1,8 @@
 // Which engagements assessors look into. They are drawn by strata from those completed, so that anybody can repeat the
 // draw.
+
+import {z} from 'zod'
+import {frozenJsonReader} from '#lib'
 import {type CompletedEngagement, drawSample, hashOfLines} from '#modules/audit'
 import {assessmentPath} from '../assessment/assessment.ts'
 
@@ -9,7 +12,9 @@ export const samplePath = (assessmentId: string): string => `${assessmentPath(as
 export const strataKinds = ['kind', 'year'] as const
 export type Strata = (typeof strataKinds)[number]
 
-export type Member = {id: string; stratum: string}
+const memberSchema = z.object({id: z.string(), stratum: z.string()})
+export type Member = z.infer<typeof memberSchema>
+export const readSamplePopulation = frozenJsonReader('sample population', z.array(memberSchema))
 
 /** The population as it is stored, ordered by id. */
 export const populationOf = (completed: readonly CompletedEngagement[], strata: Strata): Member[] =>

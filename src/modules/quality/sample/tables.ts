@@ -1,5 +1,6 @@
+import type {Json} from '#lib'
 import type {Recorded} from '../assessment/tables.ts'
-import type {Strata} from './engagement-sample.ts'
+import type {Member, Strata} from './engagement-sample.ts'
 
 declare module '#core' {
   interface Database {
@@ -20,7 +21,7 @@ export type EngagementSampleTable = Recorded & {
   strata: Strata
   fromDay: string
   toDay: string
-  population: string
+  population: Json<Member[]>
   populationHash: string
   /** Why the sample was drawn again; null for the first one. */
   reason: string | null

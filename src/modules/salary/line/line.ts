@@ -1,6 +1,7 @@
 // One person in a round: what the records say of him, what HR answers where they are silent, and what follows.
 
 import type {Evaluation, Facts} from '#core/rules'
+import {readJson} from '#lib'
 import type {HalfYearLeave} from '#modules/personnel'
 import {type Band, daysOf, gradesOf, isOfEmployees} from '../round/round.ts'
 import {type Bases, baseOf} from '../table/salary-table.ts'
@@ -47,9 +48,9 @@ export type Answers = Partial<Standing & {firstScore: number | null}>
 
 type Stored = Pick<SalaryLineTable, 'recorded' | 'answers'>
 
-export const recordedOf = ({recorded}: Stored): Recorded => JSON.parse(recorded)
-export const answersOf = ({answers}: Stored): Answers => JSON.parse(answers)
-export const reasonsOf = ({reasons}: Pick<SalaryLineTable, 'reasons'>): string[] => JSON.parse(reasons)
+export const recordedOf = ({recorded}: Stored): Recorded => readJson<Recorded>(recorded)
+export const answersOf = ({answers}: Stored): Answers => readJson<Answers>(answers)
+export const reasonsOf = ({reasons}: Pick<SalaryLineTable, 'reasons'>): string[] => readJson(reasons)
 
 const gradeOf = (score: number | null, bands: readonly Band[]) =>
   score === null ? null : (bands.find(({from}) => score >= from)?.grade ?? null)

@@ -1,6 +1,7 @@
 // Reads the files of one kind of staff in a province, in the same few queries however many there are.
 
 import type {Reader} from '#core'
+import {readJson} from '#lib'
 import {orderedExits, statusOf} from '#modules/personnel'
 import type {Day} from '#thai'
 
@@ -53,7 +54,7 @@ export async function readRegister(db: Reader, {provinceId, staffKind, officialI
         (one, other) => (one.validFrom ?? '').localeCompare(other.validFrom ?? ''),
       ),
     ),
-    entries: byOfficial(entries.map((row) => ({...row, details: JSON.parse(row.details) as Record<string, string>}))),
+    entries: byOfficial(entries.map((row) => ({...row, details: readJson<Record<string, string>>(row.details)}))),
     posts: new Map(posts.map((post) => [post.id, post])),
   }
 }

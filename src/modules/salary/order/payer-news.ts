@@ -1,6 +1,6 @@
 // What the payer has to be told of: each order that was issued, and each that was cancelled afterwards.
 import type {Reader} from '#core'
-import {idsOf} from '#lib'
+import {idsOf, readJson} from '#lib'
 import type {OrderTable} from '#modules/personnel'
 import {cancellationsOf} from '../round/round.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
@@ -21,4 +21,4 @@ export async function payerNews(db: Reader, orders: readonly OrderTable[]): Prom
 }
 
 /** The ids of the papers that an earlier list has carried. */
-export const sentPapers = ({sentOrders}: SalaryRoundTable): string[] => JSON.parse(sentOrders ?? '[]')
+export const sentPapers = ({sentOrders}: SalaryRoundTable): string[] => readJson(sentOrders ?? '[]')

@@ -1,10 +1,11 @@
 // Works results out anew from the records, at the percentages that were decided.
 import {type Deps, differs, type Reader} from '#core'
+import {readJson} from '#lib'
 import {addDays, type Day} from '#thai'
 import type {Increase} from '../increase.ts'
 import {lawOf} from '../law.ts'
 import type {NamedLine} from '../line/line.store.ts'
-import {judged, recordedOf} from '../line/line.ts'
+import {judged, type Recorded, recordedOf} from '../line/line.ts'
 import {readRecords} from '../line/read-records.ts'
 import {cellOf, increaseAt, orderedIncrease, termsOf} from '../pool/pool.ts'
 import {judgingOf} from '../round/changes.ts'
@@ -44,8 +45,9 @@ function recordedNow(line: NamedLine, now: string | undefined, isElsewhere: bool
     return JSON.stringify({...before, isHere: false, servedElsewhere: true, payroll: 0})
   if (now === undefined) return JSON.stringify({...before, ends: 'left', payroll: 0})
   if (line.state !== 'ordered' && line.edition === 1) return now
-  const after = JSON.parse(now)
-  for (const name of ['score', 'grade'] as const) after[name] ??= before[name]
+  const after = readJson<Recorded>(now)
+  after.score ??= before.score
+  after.grade ??= before.grade
   // earlier releases took from the forms whichever of days and times a total lacked
   const pair = ['leaveDays', 'leaveTimes'] as const
   if (!after.leaveContradictions && pair.some((name) => after[name] && after[name] === before[name]))

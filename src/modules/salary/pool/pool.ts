@@ -1,4 +1,6 @@
 // What the percentages of a pool give each person, what that costs, and which to propose.
+
+import {readJson} from '#lib'
 import {type Increase, increaseOf, noIncrease, shareOf} from '../increase.ts'
 import type {Law} from '../law.ts'
 import type {LineFigures} from '../line/line.store.ts'
@@ -10,7 +12,7 @@ type Rates = Readonly<Record<string, number>>
 
 export type Terms = {rates: Rates; reservePercent: number}
 
-export const termsOf = ({rates, reservePercent}: SalaryPoolTable): Terms => ({rates: JSON.parse(rates), reservePercent})
+export const termsOf = ({rates, reservePercent}: SalaryPoolTable): Terms => ({rates: readJson(rates), reservePercent})
 
 /** Percentages are set by type of post and level of result (SR-09). */
 export const cellOf = ({positionType, grade}: Pick<LineFigures, 'positionType' | 'grade'>): string =>

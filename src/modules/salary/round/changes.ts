@@ -1,6 +1,6 @@
 // How the lines of a round differ from what the records, the table and the rules say now.
 import {type Deps, differs, type Reader} from '#core'
-import {conflict} from '#lib'
+import {conflict, readJson} from '#lib'
 import {deadlines} from '#modules/compliance'
 import {appraisalsEndingOn, ownBands} from '#modules/performance'
 import {conditionsOf} from '../law.ts'
@@ -28,7 +28,7 @@ async function gradesNow(
 /** No text was read for the bands of government employees or the score that an increase needs, so HR confirms them. */
 export async function firstRoundQuestions(deps: Deps, round: RoundKey & {unitId: string}) {
   if (await hasRoundOf(deps.db, round)) return []
-  const grades: {grade: string; from: number}[] = JSON.parse(
+  const grades = readJson<{grade: string; from: number}[]>(
     await gradesNow(deps, deps.db, {...round, state: 'open', grades: ''}),
   )
   const bands = grades.map(({grade, from}) => `${grade} ${from / 100}`).join(', ')

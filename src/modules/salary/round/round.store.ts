@@ -11,7 +11,7 @@ import {
   type Writer,
   withEvents,
 } from '#core'
-import {forbidden} from '#lib'
+import {forbidden, readJson} from '#lib'
 import {hundredthsText} from '../increase.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {gradesOf, roundName, roundPath} from './round.ts'
@@ -39,7 +39,9 @@ export const pools = withEvents('salaryPool', {
   say: {
     reservePercent: hundredthsText,
     rates: (json) =>
-      Object.entries<number>(JSON.parse(json)).map(([cell, percent]) => `${cell} ${hundredthsText(percent)}%`),
+      Object.entries(readJson<Record<string, number>>(json)).map(
+        ([cell, percent]) => `${cell} ${hundredthsText(percent)}%`,
+      ),
   },
 })
 

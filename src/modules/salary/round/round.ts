@@ -1,5 +1,6 @@
 // A round raises one kind of staff from 1 April or 1 October (SL-01, GE-01).
 import type {Translate} from '#core'
+import {readJson} from '#lib'
 import {addDays, addMonths, type Day, yearOf} from '#thai'
 import type {RoundState, SalaryRoundTable} from '../tables.ts'
 
@@ -49,7 +50,7 @@ export const roundName = (round: RoundKey, t: Translate): string =>
 
 export type Band = {grade: string; from: number}
 
-export const gradesOf = ({grades}: Pick<SalaryRoundTable, 'grades'>): Band[] => JSON.parse(grades)
+export const gradesOf = ({grades}: Pick<SalaryRoundTable, 'grades'>): Band[] => readJson<Band[]>(grades)
 
 const tones = {open: 'info', settled: 'attention', ordered: 'good'} as const satisfies Record<RoundState, string>
 

@@ -1,4 +1,6 @@
 // The bases and ceilings by level (SR-02, SR-05), and the highest wage of each group of พนักงานราชการ. All in satang.
+
+import {readJson} from '#lib'
 import shipped from '#rules/parameters/salary-bases.json' with {type: 'json'}
 import {searchText} from '#thai'
 import type {SalaryTableTable} from '../tables.ts'
@@ -20,8 +22,8 @@ export type Bases = {levels: LevelRow[]; groupMaxima: Record<string, number>}
 export const payGroups = ['services', 'technical', 'administration', 'professional', 'specialist', 'expert'] as const
 
 export const basesOf = ({levels, groupMaxima}: Pick<SalaryTableTable, 'levels' | 'groupMaxima'>): Bases => ({
-  levels: JSON.parse(levels),
-  groupMaxima: JSON.parse(groupMaxima),
+  levels: readJson<LevelRow[]>(levels),
+  groupMaxima: readJson(groupMaxima),
 })
 
 /** Only a suggestion: no round uses it before HR has confirmed it. */

@@ -1,7 +1,7 @@
 // Passkeys (WebAuthn): builds the options for the browser and verifies its response.
 import {hash} from 'node:crypto'
 import {isIP} from 'node:net'
-import {blindIndex, type Keys, once} from '#lib'
+import {blindIndex, type Keys, once, readJson} from '#lib'
 import type {Session} from './mfa.store.ts'
 import type {Factor} from './tables.ts'
 
@@ -24,7 +24,7 @@ export function askingAt(siteUrl: string, keys: Keys, session: Session): Asking 
   return {origin: url.origin, rpID: url.hostname, challenge}
 }
 
-const credentialOf = ({credential}: Factor): Credential => JSON.parse(credential ?? '')
+const credentialOf = ({credential}: Factor): Credential => readJson<Credential>(credential ?? '')
 
 const listed = (factors: Factor[]) =>
   factors

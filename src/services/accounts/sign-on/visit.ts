@@ -2,7 +2,7 @@
 // writes.
 
 import type {Deps, Provider} from '#core'
-import {newId, newToken, seal, unseal} from '#lib'
+import {newId, newToken, readJson, seal, unseal} from '#lib'
 import {type Ctx, cookieOf} from '#web'
 import {giveCookie} from '../session-cookie.ts'
 import {authorizationUrl, type Checks} from './provider.ts'
@@ -26,7 +26,7 @@ export function setVisitCookie(ctx: Ctx, {config, keys, clock}: Deps, visit: Vis
 
 export function visitOf(ctx: Ctx, {keys, clock}: Deps): Visit | null {
   try {
-    const {until, ...visit} = JSON.parse(unseal(keys, purpose, cookieOf(ctx, cookie) ?? ''))
+    const {until, ...visit} = readJson<Visit & {until: number}>(unseal(keys, purpose, cookieOf(ctx, cookie) ?? ''))
     return until > Date.parse(clock.now()) ? visit : null
   } catch {
     return null

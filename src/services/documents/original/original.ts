@@ -12,6 +12,7 @@ import {
   newElement,
   textOf,
 } from '../elements.ts'
+import {readArchivedModel} from '../frozen-content.ts'
 import {issuedById} from '../issued.store.ts'
 import {withMark} from '../layout/draft-mark.ts'
 import {headDate} from '../layout/head.ts'
@@ -72,7 +73,7 @@ export function withOriginalFacts(sheet: DocumentElement, original: SignedOrigin
 
 /** Returns the date in an edition's head. A memorandum is dated when it is proposed, and archived when it is decided. */
 export function printedDayOf({model, issuedOn}: IssuedDocumentTable): Day {
-  const printed = readThaiDate(String(JSON.parse(model).date ?? ''))
+  const printed = readThaiDate(String(readArchivedModel(model).date ?? ''))
   return printed.ok ? printed.day : issuedOn
 }
 

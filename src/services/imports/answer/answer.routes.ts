@@ -1,6 +1,6 @@
 // Pages to view, change and delete an office's saved answers about imported words and headings.
 import {canSome, type Deps} from '#core'
-import {forbidden, invalidField, orNotFound} from '#lib'
+import {forbidden, invalidField, orNotFound, readJson} from '#lib'
 import {type Choice, methodChoices} from '#lib/tables'
 import {listRoutes, plainList} from '#services/lists'
 import {inThaiOrder} from '#thai'
@@ -9,7 +9,7 @@ import {requiredText} from '#web/fields'
 import {type AnswerTable, answerPath, answersPath, meaningOf, optionsOf, tableAnswers} from './answer.ts'
 
 const forget = 'forget'
-const choicesOf = ({choices}: AnswerTable): Choice[] => [...methodChoices(forget), ...JSON.parse(choices)]
+const choicesOf = ({choices}: AnswerTable): Choice[] => [...methodChoices(forget), ...readJson(choices)]
 
 export function answerRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, answerList(deps))

@@ -1,7 +1,7 @@
 // An office's saved answer about a word or a heading in an imported table, so that it is not asked again.
 import {createHash} from 'node:crypto'
 import {entity, isDuplicate, type Reader, type Translate, type Tx, translator} from '#core'
-import {conflict} from '#lib'
+import {conflict, type Json, readJson} from '#lib'
 import type {Answers, Choice, Question} from '#lib/tables'
 
 declare module '#core' {
@@ -21,7 +21,7 @@ export type AnswerTable = Office & {
   heading: string | null
   written: string
   answer: string
-  choices: string
+  choices: Json<Choice[]>
   recordedAt: string
   recordedByName: string
   version: number
@@ -34,7 +34,7 @@ export const optionsOf = (choices: readonly Choice[], t: Translate) =>
   choices.map(({value, label}) => ({value, label: typeof label === 'string' ? label : t(label.key, label.values)}))
 
 export const meaningOf = ({answer, choices}: AnswerTable, t: Translate): string =>
-  optionsOf(JSON.parse(choices), t).find(({value}) => value === answer)?.label ?? answer
+  optionsOf(readJson(choices), t).find(({value}) => value === answer)?.label ?? answer
 
 /** Each module allows `read` and `edit` for its own area. */
 export const tableAnswers = entity('tableAnswer', {

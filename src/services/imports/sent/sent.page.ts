@@ -1,7 +1,7 @@
 // Shows how a table was read, with a choice wherever its sender may correct that (partial `table/reading`).
 
 import {can, type Translate} from '#core'
-import {type Message, newId} from '#lib'
+import {type Message, newId, readJson} from '#lib'
 import {acceptedSheets, limitsMessage} from '#lib/sheets'
 import {isOfExtraColumn, message, openQuestions, type Question, type Reading} from '#lib/tables'
 import {type Ctx, type FieldDefinition, type FormState, field, formModel, translatorFor} from '#web'
@@ -58,7 +58,7 @@ export function readingPanel(ctx: Ctx, sent: Sent | null, open: boolean, formSta
   const may = open && can(ctx.state.caller.ability, 'read', 'SentTable', sent)
   const forOffice = can(ctx.state.caller.ability, 'edit', 'TableAnswer', sent)
   const answers = Object.fromEntries(questions.map((each) => [fieldName(each), each.answer]))
-  const draft = may && sent.draft !== null ? JSON.parse(sent.draft) : {}
+  const draft = may && sent.draft !== null ? readJson(sent.draft) : {}
   const fields = questions.map((each) => fieldOf(each, t))
   const definition = {fields, submission: newId(), version: sent.version}
   const values = {...answers, ...draft, ...(formState?.refused ? {} : formState?.values)}

@@ -1,7 +1,8 @@
 // A table that somebody sent. Its file is kept for some days, so that it can be read again with his answers.
 import {entity, type Reader, rowById} from '#core'
-import {type Keys, seal, unseal} from '#lib'
+import {type Json, type Keys, readJson, seal, unseal} from '#lib'
 import type {Answers, Reading} from '#lib/tables'
+import type {FormValues} from '#web'
 import type {Office} from '../answer/answer.ts'
 
 declare module '#core' {
@@ -20,7 +21,7 @@ export type SentTable = Office & {
   accountId: string | null
   location: string | null
   contentSealed: string
-  draft: string | null
+  draft: Json<FormValues> | null
   version: number
 }
 
@@ -54,7 +55,7 @@ export const sealContent = (keys: Keys, {name, about, answers, reading}: Content
 /** Null when its key is lost. */
 export function opened(keys: Keys, row: SentTable): Sent | null {
   try {
-    return {...row, ...JSON.parse(unseal(keys, purpose, row.contentSealed))}
+    return {...row, ...readJson<Content>(unseal(keys, purpose, row.contentSealed))}
   } catch {
     return null
   }

@@ -1,5 +1,6 @@
 // Names hits in a line each, for the forms that explain them and for the history.
 import type {Reader} from '#core'
+import {readJson} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
 import type {Hit, ResultKind} from './analysis.ts'
 import {explanationText, type Locale, numberedHits, type ResultRead, rowsByLine, shownColumns} from './hits.page.ts'
@@ -47,6 +48,6 @@ export const describedExplanations = (db: Reader, ledger: LedgerTable, all: read
   describedHits(
     db,
     ledger,
-    all.map((each) => ({kind: each.kind, lines: JSON.parse(each.hitLines)})),
+    all.map((each) => ({kind: each.kind, lines: readJson(each.hitLines)})),
     locale,
   )

@@ -1,5 +1,6 @@
 // Which hits of a result are explained. An explanation belongs to a test and to rows, not to a run.
 import type {Reader} from '#core'
+import {readJson} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {explanationsOf} from './explanation.store.ts'
 import {type ListedResult, resultsById} from './result.store.ts'
@@ -11,7 +12,7 @@ import type {HitExplanationTable} from './tables.ts'
 function layersOf(all: readonly HitExplanationTable[], rows: number): Int32Array[] {
   const layers: Int32Array[] = []
   for (const [index, explanation] of all.entries()) {
-    const lines: number[] = JSON.parse(explanation.hitLines)
+    const lines = readJson(explanation.hitLines)
     const free = layers.find((layer) => lines.every((line) => layer[line] === -1))
     const layer = free ?? new Int32Array(rows + 1).fill(-1)
     if (!free) layers.push(layer)

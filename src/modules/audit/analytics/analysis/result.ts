@@ -2,19 +2,20 @@
 
 import {createHash} from 'node:crypto'
 import type {Translate} from '#core'
+import {readJson} from '#lib'
 import {formatBaht} from '#thai'
 import {fieldLabel} from '../ledger/ledger.page.ts'
 import {ledgerFields} from '../ledger/ledger.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
   type AnalysisQuery,
-  type Coverage,
   type Hit,
   isSample,
   type Reason,
   type ResultKind,
   type StoredHit,
   type Summary,
+  type Terms,
   testKinds,
 } from './analysis.ts'
 import {measures} from './at-issue.ts'
@@ -28,11 +29,11 @@ import type {HitExplanationTable, LedgerResultTable} from './tables.ts'
 
 export const analysisQueryOf = ({kind, parameters}: Pick<LedgerResultTable, 'kind' | 'parameters'>): AnalysisQuery => ({
   kind,
-  parameters: JSON.parse(parameters),
+  parameters: readJson<Partial<Terms>>(parameters),
 })
 
-export const hitsOf = ({hits}: Pick<LedgerResultTable, 'hits'>): StoredHit[] => JSON.parse(hits ?? '[]')
-export const summaryOf = ({summary}: Pick<LedgerResultTable, 'summary'>): Summary => JSON.parse(summary ?? '{}')
+export const hitsOf = ({hits}: Pick<LedgerResultTable, 'hits'>): StoredHit[] => readJson(hits ?? '[]')
+export const summaryOf = ({summary}: Pick<LedgerResultTable, 'summary'>): Summary => readJson(summary ?? '{}')
 
 export const storedOutcome = ({summary, hits, coverage, ...counts}: Outcome) => ({
   ...counts,
@@ -136,7 +137,7 @@ type Covered = Pick<LedgerResultTable, 'kind' | 'coverage'>
 export function coverageOf(ledger: LedgerTable, {kind, coverage}: Covered, t: Translate) {
   const rows = ledger.rowCount ?? 0
   if (coverage === null) return {tested: null, rows, untested: [], text: t('analysis.coverage.unknown', {rows})}
-  const {tested, untested}: Coverage = JSON.parse(coverage)
+  const {tested, untested} = readJson(coverage)
   const why = (reason: Reason) => {
     const field = ledgerFields.find((each) => each === reason)
     return field

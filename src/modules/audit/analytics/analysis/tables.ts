@@ -1,6 +1,8 @@
 // The tables of what was found in ledgers.
+
+import type {Json} from '#lib'
 import type {Recorded} from '../../paper-columns.ts'
-import type {ResultKind} from './analysis.ts'
+import type {Coverage, ResultKind, StoredHit, Summary} from './analysis.ts'
 
 declare module '#core' {
   interface Database {
@@ -25,11 +27,11 @@ export type LedgerResultTable = Recorded & {
   hitCount: number | null
   rowCount: number | null
   amount: number | null
-  summary: string | null
-  hits: string | null
+  summary: Json<Summary> | null
+  hits: Json<StoredHit[]> | null
   /** The lines of all hits, where `hits` lacks some. Earlier versions did not store them. */
   packedHits: string | null
-  coverage: string | null
+  coverage: Json<Coverage> | null
 }
 
 /** A finding that was drafted from a hit, counted from 1, from a `line` of the ranking, or from all hits of a result. */
@@ -47,5 +49,5 @@ export type HitExplanationTable = Recorded & {
   revision: number
   revokedIn: number | null
   reason: string
-  hitLines: string
+  hitLines: Json<number[]>
 }

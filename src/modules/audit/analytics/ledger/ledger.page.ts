@@ -1,6 +1,6 @@
 // The pages of ledgers: an engagement's list, and of each how its file was read, what it adds up to, and its rows.
 import type {Translate} from '#core'
-import type {Message} from '#lib'
+import {type Message, readJson} from '#lib'
 import {rowsNamed} from '#lib/tables'
 import type {ShownFile} from '#services/files'
 import {type History, historyModel} from '#services/history'
@@ -246,11 +246,11 @@ export const withSatang = (amount: number): string => formatBaht(amount) + (amou
 
 /** The row's number in the file, then each field that the file has. A cell that was not read shows what stood in it. */
 export function rowColumns(ledger: Shown, lang: Lang, t: Translate): RowColumn[] {
-  const sheets: string[] = JSON.parse(ledger.sheets ?? '[]')
+  const sheets = readJson(ledger.sheets ?? '[]')
   const cellOf = (field: LedgerField, row: LedgerRowTable) => {
     const value = row[field]
     if (value === null) {
-      const text = row.unread && JSON.parse(row.unread)[field]
+      const text = row.unread && readJson(row.unread)[field]
       return typeof text === 'string' ? t('ledger.unreadCell', {text}) : ''
     }
     if (typeof value === 'number') return withSatang(value)

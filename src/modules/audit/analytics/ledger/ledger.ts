@@ -1,4 +1,6 @@
 // A ledger: all rows of one of an agency's books, as the population of tests and samples.
+
+import {readJson} from '#lib'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
 
 export const ledgerKinds = ['payments', 'contracts', 'vouchers', 'fuel', 'advances', 'trialBalance'] as const
@@ -37,7 +39,7 @@ export const ledgerPath = ({engagementId, id}: {engagementId: string; id: string
   `${ledgersPath(engagementId)}/${id}`
 
 /** The fields that its file has. */
-export const fieldsIn = ({fields}: {fields: string | null}): LedgerField[] => JSON.parse(fields ?? '[]')
+export const fieldsIn = ({fields}: {fields: string | null}): LedgerField[] => readJson<LedgerField[]>(fields ?? '[]')
 
 /** Debits and credits cancel out, so a book that has both is tied by its debits. */
 export const totalField = (fields: readonly LedgerField[]) => (fields.includes('debit') ? 'debit' : 'amount')

@@ -1,4 +1,6 @@
 // Makes the rows of a ledger of those of its table. None is dropped: what cannot be read stays empty, and is kept as text.
+
+import {readJson} from '#lib'
 import {pack, packedAtOnce, type Sheet, textOf, tooManyRows} from '#lib/sheets'
 import {
   type Answers,
@@ -199,7 +201,7 @@ function takenApart(row: RowRead, {values, written}: TableRow<FormField>): RowRe
     const amount = row.amount ?? award?.amount ?? null
     const day = row.day ?? contract?.day
     const unread = JSON.stringify({
-      ...JSON.parse(row.unread ?? '{}'),
+      ...readJson(row.unread ?? '{}'),
       ...(award && amount === null && {amount: cut(cleanCell(written.award))}),
       ...(day === null && {day: cut(cleanCell(written.contract))}),
     })

@@ -1,6 +1,8 @@
 // The tables of ledgers: whole books of an agency, read from a workbook to be tested.
+
+import type {Json} from '#lib'
 import type {Recorded} from '../../paper-columns.ts'
-import type {LedgerKind, priceFields} from './ledger.ts'
+import type {LedgerField, LedgerKind, priceFields} from './ledger.ts'
 
 declare module '#core' {
   interface Database {
@@ -26,8 +28,8 @@ export type LedgerTable = Recorded & {
   jobId: string | null
   fileHash: string | null
   rowsHash: string | null
-  fields: string | null
-  sheets: string | null
+  fields: Json<LedgerField[]> | null
+  sheets: Json<string[]> | null
   rowCount: number | null
   unreadCount: number | null
   total: number | null
@@ -73,7 +75,7 @@ export type LedgerRowTable = {
   budget: number | null
   referencePrice: number | null
   projectPrice: number | null
-  unread: string | null
+  unread: Json<Record<string, string>> | null
 }
 
 type OfProcurement = 'method' | 'status' | (typeof priceFields)[number]

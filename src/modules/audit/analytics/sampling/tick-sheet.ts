@@ -1,5 +1,6 @@
 // A tick sheet: the items of a sample against the auditor's checks. It is stored in its working paper.
 import {hash} from 'node:crypto'
+import {readJson} from '#lib'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
 import type {Measure, Plan} from './statistics.ts'
 
@@ -63,7 +64,7 @@ export type Examination = {sample: DrawnSample; sheet: TickSheet}
 
 type WithSheets = Pick<WorkingPaperTable, 'tickSheets'>
 
-export const sheetsIn = ({tickSheets}: WithSheets): TickSheet[] => JSON.parse(tickSheets ?? '[]')
+export const sheetsIn = ({tickSheets}: WithSheets): TickSheet[] => readJson<TickSheet[]>(tickSheets ?? '[]')
 
 export const sheetOf = (paper: WithSheets, key: string) => sheetsIn(paper).find((sheet) => sheet.key === key)
 

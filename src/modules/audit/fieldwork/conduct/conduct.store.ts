@@ -6,7 +6,7 @@ import {type Day, fiscalYearOf, fullName} from '#thai'
 import {latestAnswer} from '../../follow-up/finding/answer/answer.store.ts'
 import {notWithdrawn} from '../../follow-up/finding/follow-up/follow-up.store.ts'
 import {auditorsToJudgeOn, auditUnits, recordsOf} from '../../planning/auditor/auditor.store.ts'
-import {type AtReport, isReportedOnPaper} from '../engagement/at-report.ts'
+import {type AtReport, isReportedOnPaper, readFactsAtReport} from '../engagement/at-report.ts'
 
 /** All charters that were ever in force, each with the days it was reviewed. */
 function chartersConducted(db: Reader, unitId: string) {
@@ -204,7 +204,7 @@ function frozen(text: string | null): AtReport | null {
   if (known) return known
   // how the work behind a report on paper was done is not recorded
   if (isReportedOnPaper({atReport: text})) return null
-  const report = JSON.parse(text) as AtReport
+  const report = readFactsAtReport(text) as AtReport
   if (readings.size < 1000) readings.set(text, report)
   return report
 }

@@ -1,18 +1,28 @@
 // The facts the rules check, as they were when the report went up. They are frozen with it, so that later changes have
 // no effect on them.
+
+import {z} from 'zod'
+import {frozenJsonReader} from '#lib'
 import type {Day} from '#thai'
 import {auditorsWithinLookBack, type Impairment, impairmentsUndisclosed} from '../team/impairment.ts'
 import type {EngagementTable, WorkingPaperTable} from './tables.ts'
 
-export type AtReport = {
-  workingPapersUnreviewed: number
-  workingPapersSelfReviewed: number
-  auditorsWithinLookBack: number
-  impairmentsUndisclosed: number
-  hasObjectives: boolean
-  hasScope: boolean
-  hasConclusion: boolean
-}
+const atReportSchema = z.object({
+  workingPapersUnreviewed: z.number(),
+  workingPapersSelfReviewed: z.number(),
+  auditorsWithinLookBack: z.number(),
+  impairmentsUndisclosed: z.number(),
+  hasObjectives: z.boolean(),
+  hasScope: z.boolean(),
+  hasConclusion: z.boolean(),
+})
+export type AtReport = z.infer<typeof atReportSchema>
+
+/** A report that was recorded from paper has only some of the facts. */
+export const readFactsAtReport = frozenJsonReader(
+  'facts at report',
+  atReportSchema.partial().extend({onPaper: z.boolean().optional()}),
+)
 
 export type Counted = {
   engagement: Pick<EngagementTable, 'scope' | 'conclusion' | 'answer'>
@@ -53,7 +63,7 @@ export const atPaperReportOf = ({papers, impairments}: Pick<Counted, 'papers' | 
 })
 
 export const isReportedOnPaper = ({atReport}: Pick<EngagementTable, 'atReport'>): boolean =>
-  JSON.parse(atReport ?? '{}').onPaper === true
+  readFactsAtReport(atReport ?? '{}').onPaper === true
 
 /** The frozen facts. Null on any day before the report went up. */
 export function readAtReport(
@@ -61,6 +71,6 @@ export function readAtReport(
   day: Day,
 ): Partial<AtReport> | null {
   if (atReport === null || reportSubmittedOn === null || reportSubmittedOn > day) return null
-  const {onPaper: _, ...facts} = JSON.parse(atReport)
+  const {onPaper: _, ...facts} = readFactsAtReport(atReport)
   return facts
 }

@@ -1,5 +1,5 @@
 import {type Ability, canSome, type Translate} from '#core'
-import {cacheFor, idPattern} from '#lib'
+import {cacheFor, idPattern, readJson} from '#lib'
 import {type Day, fiscalYearOf, formatDay, fullName} from '#thai'
 import type {PageReader} from '#web'
 import {confirmButton, pagerOf, withQuery} from '#web'
@@ -150,7 +150,9 @@ const unopenedOf = (item: UnopenedItem, leads: boolean, t: Translate) => ({
   what: item.what,
   agency: item.agencyName,
   kind: t(`audit.kind.${item.kind}`),
-  months: (JSON.parse(item.months) as number[]).map((month) => t(`audit.month.${month}`)).join(' '),
+  months: readJson(item.months)
+    .map((month) => t(`audit.month.${month}`))
+    .join(' '),
   personDays: item.personDays,
   open: leads
     ? confirmButton(

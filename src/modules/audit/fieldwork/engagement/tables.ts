@@ -1,4 +1,6 @@
 // The tables of engagements: who audits what and when, the progress, and what impairs an auditor's objectivity.
+
+import type {Json} from '#lib'
 import type {Recorded} from '../../paper-columns.ts'
 
 declare module '#core' {
@@ -207,7 +209,7 @@ export type AuditProcedureTable = {
   dueOn: string | null
   notDoneReason: string | null
   draftedBy: string | null
-  redraftedBy: string | null
+  redraftedBy: Json<string[]> | null
   version: number
 }
 

@@ -1,5 +1,6 @@
 // The risk and control matrix of an engagement: its rows, how grave a risk is, its gaps, and what a signature covers.
 
+import {readJson} from '#lib'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {MatrixRowTable, RowTexts, TestResult} from './tables.ts'
@@ -83,7 +84,7 @@ export const lacksProcedure = ({test, procedureIds}: MatrixRow): boolean => test
 export const plannedOf = (matrix: readonly MatrixRow[]) =>
   matrix.map((row) => ({id: row.id, ...labelsOf(row), procedures: row.procedureIds.toSorted()}))
 
-export const handsOf = ({hands}: Pick<MatrixRowTable, 'hands'>): string[] => JSON.parse(hands) as string[]
+export const handsOf = ({hands}: Pick<MatrixRowTable, 'hands'>): string[] => readJson(hands)
 
 /** Unlike `withQuery`, it keeps the parameter when it is empty. */
 export const withSubject = (path: string, subject: string): string => `${path}?${new URLSearchParams({subject})}`

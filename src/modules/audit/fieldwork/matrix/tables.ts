@@ -1,4 +1,6 @@
 // The tables of the risk and control matrix.
+
+import type {Json} from '#lib'
 import type {Recorded} from '../../paper-columns.ts'
 
 declare module '#core' {
@@ -30,7 +32,7 @@ export type MatrixRowTable = RowTexts & {
   id: string
   engagementId: string
   position: number
-  hands: string
+  hands: Json<string[]>
   result: TestResult | null
   resultNote: string | null
   resultOn: string | null

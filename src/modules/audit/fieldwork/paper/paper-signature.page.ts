@@ -1,4 +1,5 @@
 import type {Translate} from '#core'
+import {readJson} from '#lib'
 import type {SignOffTable} from '../engagement/tables.ts'
 import {reviewMethodOf, reviewMethods} from '../programme/review-method.ts'
 import type {PaperRead} from './read-paper.ts'
@@ -34,7 +35,7 @@ export function signaturesOfPage(
 }
 
 const checklistOf = ({checklist}: SignOffTable, t: Translate): string[] =>
-  checklist === null ? [] : (JSON.parse(checklist) as string[]).map((key) => t(`paper.check.${key}`))
+  checklist === null ? [] : readJson(checklist).map((key) => t(`paper.check.${key}`))
 
 function contentView(content: SignedContent, t: Translate) {
   const sample = content.sample as Sample | null

@@ -1,5 +1,5 @@
 import {type Caller, can, type Deps, type Tx, translator} from '#core'
-import {conflict, forbidden, invalidField, orNotFound} from '#lib'
+import {conflict, forbidden, invalidField, orNotFound, readJson} from '#lib'
 import {targetOfAudit} from '#lib/tables'
 import {agencyTarget} from '#modules/personnel'
 import type {About, Intake} from '#services/imports'
@@ -30,7 +30,7 @@ export async function populationIntake({db}: Deps, {ability}: Caller, about: Abo
     form: {...populationForm(column), target: {...targetOfAudit(fiscalYear), agency: await agencyTarget(db, agencyId)}},
     atOnce: true,
     async take(tx, {name}, table) {
-      await samplePaper(tx, id, paperId, {...populationIn(table, name), ...(JSON.parse(drawing) as Drawing)})
+      await samplePaper(tx, id, paperId, {...populationIn(table, name), ...readJson<Drawing>(drawing)})
       return {location: paperPath(paper), flash: {key: 'paper.said.sampled'}}
     },
   }
@@ -57,7 +57,7 @@ export async function samplePaper(
   }
   await writeInPaper(tx, paper, {sample: JSON.stringify(sample), ...extendedSheet(paper, sample)})
   papers.tell(tx, paper, 'sampled', {
-    ...(paper.sample === null ? {} : {before: payloadOf(JSON.parse(paper.sample) as Sample)}),
+    ...(paper.sample === null ? {} : {before: payloadOf(readJson(paper.sample))}),
     after: payloadOf(sample),
   })
 }

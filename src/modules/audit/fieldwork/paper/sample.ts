@@ -1,6 +1,7 @@
 // Samples that anybody can draw again: the same population, size, method and seed give the same items
 // (docs/reference/sampling.md).
 import {createHash, randomInt} from 'node:crypto'
+import {readJson} from '#lib'
 import type {Plan} from '../../analytics/sampling/statistics.ts'
 
 export const sampleMethods = ['random', 'interval'] as const
@@ -82,4 +83,4 @@ function numbersOf(seed: string): (limit: number) => number {
 export const hashOfLines = (lines: readonly string[]): string =>
   createHash('sha256').update(lines.join('\n')).digest('hex')
 
-export const sampleOf = (json: string | null): Sample | null => (json === null ? null : (JSON.parse(json) as Sample))
+export const sampleOf = (json: string | null): Sample | null => (json === null ? null : readJson<Sample>(json))

@@ -1,5 +1,8 @@
 // The tables of fieldwork: working papers with evidence, notes and signatures, hours, requests to the agency, meetings.
+
+import type {Json} from '#lib'
 import type {Recorded} from '../../paper-columns.ts'
+import type {Sample} from './sample.ts'
 
 declare module '#core' {
   interface Database {
@@ -30,7 +33,7 @@ export type WorkingPaperTable = Recorded & {
   title: string
   purpose: string | null
   source: string | null
-  sample: string | null
+  sample: Json<Sample> | null
   /** The results of tests and samples of ledgers that it holds, as JSON. */
   ledgerResults: string | null
   /** What the examination of its samples showed, as JSON. */
@@ -44,7 +47,7 @@ export type WorkingPaperTable = Recorded & {
   preparerId: string | null
   reviewerId: string | null
   editedById: string | null
-  hands: string
+  hands: Json<string[]>
   preparedOn: string | null
   version: number
 }
@@ -110,7 +113,7 @@ export type SignOffTable = {
   officialId: string | null
   name: string
   signedOn: string
-  checklist: string | null
+  checklist: Json<string[]> | null
   note: string | null
   recordedAt: string
 }

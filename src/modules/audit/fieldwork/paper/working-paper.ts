@@ -1,7 +1,7 @@
 // A working paper: its reference, what it must contain before it is signed, and what exactly a signature covers.
 import {z} from 'zod'
 import type {Translate} from '#core'
-import type {Message} from '#lib'
+import {type AcceptedBy, frozenJsonReader, type Message, readJson} from '#lib'
 import {arabicDigits, type Day} from '#thai'
 import {requiredText} from '#web/fields'
 import {hashOfSheet, sheetsIn} from '../../analytics/sampling/tick-sheet.ts'
@@ -14,6 +14,7 @@ import type {
   WorkingPaperTable,
 } from '../engagement/tables.ts'
 import {sampleOf} from './sample.ts'
+import {signedContentSchema} from './signed-content.schema.ts'
 
 export const papersPath = (engagementId: string): string => `${engagementPath(engagementId)}/papers`
 export const paperPath = ({engagementId, id}: Pick<WorkingPaperTable, 'engagementId' | 'id'>): string =>
@@ -76,7 +77,7 @@ export type AttachedResult = {
 }
 
 export const resultsIn = ({ledgerResults}: Pick<WorkingPaperTable, 'ledgerResults'>): AttachedResult[] =>
-  JSON.parse(ledgerResults ?? '[]')
+  readJson<AttachedResult[]>(ledgerResults ?? '[]')
 
 export type SignedContent = Pick<
   WorkingPaperTable,
@@ -87,6 +88,11 @@ export type SignedContent = Pick<
   tickSheets?: {title: string; sha256: string}[]
   evidence: Pick<EvidenceTable, 'id' | 'name' | 'edition' | 'sha256'>[]
 }
+
+export const readSignedContent = frozenJsonReader<AcceptedBy<typeof signedContentSchema, SignedContent>>(
+  'signed content',
+  signedContentSchema,
+)
 
 /** What a signature covers, as JSON: the whole text, the sample as drawn, and hashes of results, ticks and evidence. */
 export function paperContent(paper: WorkingPaperTable, evidence: readonly EvidenceTable[]): string {
@@ -114,13 +120,14 @@ export function paperContent(paper: WorkingPaperTable, evidence: readonly Eviden
   return JSON.stringify(content)
 }
 
-export const contentOfSignature = ({content}: Pick<SignOffTable, 'content'>): SignedContent => JSON.parse(content)
+export const contentOfSignature = ({content}: Pick<SignOffTable, 'content'>): SignedContent =>
+  readSignedContent(content)
 
 /** Whether the signature covered this file. */
 export const restsOn = (signature: Pick<SignOffTable, 'content'>, evidenceId: string): boolean =>
   contentOfSignature(signature).evidence.some(({id}) => id === evidenceId)
 
-export const handsOf = ({hands}: Pick<WorkingPaperTable, 'hands'>): string[] => JSON.parse(hands)
+export const handsOf = ({hands}: Pick<WorkingPaperTable, 'hands'>): string[] => readJson(hands)
 
 /** The checklist of an auditor who reviews his own work again. Words `paper.check.<key>`. */
 export const secondLookChecklist = ['purpose', 'source', 'sample', 'evidence', 'figures', 'conclusion'] as const
@@ -137,7 +144,7 @@ type Addendum = {text: string; reason: string; name: string; day: Day}
 
 export const takesAddenda = ({reportSubmittedOn}: EngagementTable): boolean => reportSubmittedOn !== null
 
-export const addendaOf = ({addenda}: WorkingPaperTable): Addendum[] => JSON.parse(addenda ?? '[]')
+export const addendaOf = ({addenda}: WorkingPaperTable): Addendum[] => readJson<Addendum[]>(addenda ?? '[]')
 
 export const shownAddenda = (paper: WorkingPaperTable, t: Translate) =>
   addendaOf(paper).map(({text, ...origin}) => ({text, origin: t('auditCorrection.addendum.origin', origin)}))

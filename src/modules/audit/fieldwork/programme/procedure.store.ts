@@ -1,4 +1,5 @@
 import {type EventExtras, type Reader, type Tx, type Writer, withEvents} from '#core'
+import {readJson} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import type {Day} from '#thai'
 import {approvedItem} from '../../planning/plan/annual-audit-plan.store.ts'
@@ -63,7 +64,7 @@ export async function periodLeft(db: Reader, engagement: EngagementTable, today:
     .execute()
   const members = await db.selectFrom('engagementMember').select('toDay').where('engagementId', '=', id).execute()
   const planned = await approvedItem(db, planItemId ?? id)
-  const chosen = JSON.parse(planned?.item.months ?? '[]') as number[]
+  const chosen = readJson(planned?.item.months ?? '[]')
   const months = monthsOfYear(planned?.plan.fiscalYear ?? fiscalYear).filter(({month}) => chosen.includes(month))
   const auditors = members.filter((each) => isOnFrom(each, today)).length
   return periodOf({slots, months, personDays, auditors}, today, await holidayCalendar(db))

@@ -1,4 +1,6 @@
 // A procedure of the work programme: its texts and its progress.
+
+import {readJson} from '#lib'
 import type {Day} from '#thai'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {WorkingPaperInFile} from '../engagement/engagement-file.store.ts'
@@ -32,7 +34,7 @@ export const draftersOf = ({
   draftedBy,
   redraftedBy,
 }: Pick<AuditProcedureTable, 'draftedBy' | 'redraftedBy'>): string[] => [
-  ...new Set([...(draftedBy === null ? [] : [draftedBy]), ...(JSON.parse(redraftedBy ?? '[]') as string[])]),
+  ...new Set([...(draftedBy === null ? [] : [draftedBy]), ...readJson(redraftedBy ?? '[]')]),
 ]
 
 /**

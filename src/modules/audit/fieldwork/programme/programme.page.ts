@@ -1,6 +1,6 @@
 // The page of the work programme: its procedures and their progress, its signatures, and what prevents its approval.
 import {can, canSome, type Translate} from '#core'
-import {newId} from '#lib'
+import {newId, readJson} from '#lib'
 import {callout, confirmButton, formModel, type PersonalReader, pageHead} from '#web'
 import type {Earlier} from '../engagement/earlier.store.ts'
 import {engagementPath, hasReached, isConsulting, isOver, nextState} from '../engagement/engagement.ts'
@@ -31,7 +31,7 @@ function signaturesOf(file: EngagementFile, t: Translate) {
       signedOn: each.signedOn,
       edition: each.signedVersion,
       note: each.note,
-      checks: ((JSON.parse(each.checklist ?? '[]') ?? []) as string[]).map((item) => t(`programme.check.${item}`)),
+      checks: (readJson(each.checklist) ?? []).map((item) => t(`programme.check.${item}`)),
       holds: each.content === content,
     }))
     .reverse()

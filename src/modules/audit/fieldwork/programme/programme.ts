@@ -1,4 +1,7 @@
 // The work programme: what its signatures cover, and whether they are valid for the present text.
+
+import {z} from 'zod'
+import {frozenJsonReader} from '#lib'
 import type {EngagementFile} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable, SignOffTable} from '../engagement/tables.ts'
 import {type MatrixRow, plannedOf} from '../matrix/matrix.ts'
@@ -19,6 +22,14 @@ export function programmeContent(all: readonly AuditProcedureTable[], matrix: re
   return JSON.stringify(matrix.length === 0 ? procedures : {procedures, matrix: plannedOf(matrix)})
 }
 
+const signedRowsSchema = z.array(z.looseObject({id: z.string()}))
+
+/** Reads what `programmeContent` wrote. The rows are only compared as text, so their other fields are not checked. */
+export const readSignedProgramme = frozenJsonReader(
+  'signed programme',
+  z.union([signedRowsSchema, z.object({procedures: signedRowsSchema, matrix: signedRowsSchema})]),
+)
+
 export type Signed = Pick<EngagementFile, 'procedures' | 'signOffs'> & Partial<Pick<EngagementFile, 'matrix'>>
 
 export const contentOf = ({procedures, matrix}: Omit<Signed, 'signOffs'>): string =>
@@ -37,6 +48,7 @@ export const isProgrammeApproved = (signed: Signed): boolean => programmeApprova
 
 /** Whether the matrix is the one that was approved. So it is where there never was one. */
 export function isMatrixApproved(signed: Signed): boolean {
-  const {matrix = []} = JSON.parse(approvalsOf(signed).at(-1)?.content ?? '[]') as {matrix?: unknown}
+  const approved = readSignedProgramme(approvalsOf(signed).at(-1)?.content ?? '[]')
+  const matrix = Array.isArray(approved) ? [] : approved.matrix
   return isProgrammeApproved(signed) || JSON.stringify(matrix) === JSON.stringify(plannedOf(signed.matrix ?? []))
 }

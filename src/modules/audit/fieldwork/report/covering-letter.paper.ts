@@ -1,7 +1,7 @@
 // The letter that sends the agencies the report, with what the governor has ordered.
 import type {Deps, Reader} from '#core'
 import {decisionsOf, holderName, labelled, memo, officeNames, penHolders, postOf, stepsOf} from '#services/approvals'
-import {type DocumentTemplate, lastModel, shippedBody} from '#services/documents'
+import {type DocumentTemplate, lastModel, readSignatureLines, shippedBody} from '#services/documents'
 import {type Day, isSameName} from '#thai'
 import {longDay} from '../../follow-up/finding/finding.paper.ts'
 import {findingsOf} from '../../follow-up/finding/finding.store.ts'
@@ -119,7 +119,7 @@ async function deciderSignature(deps: Deps, db: Reader, decisionId: string, day:
   const holdersOn = (on: Day) => penHolders(deps, db, step, on)
   const decider = (await holdersOn(step.signedOn ?? day)).find(({name}) => isSameName(name, step.signedByName ?? ''))
   const hasLeft = decider && !(await holdersOn(day)).some(({id}) => id === decider.id)
-  return hasLeft ? [] : JSON.parse(step.signature ?? '[]')
+  return hasLeft ? [] : readSignatureLines(step.signature ?? '[]')
 }
 
 /** The head of the audited agency, and of each other one that has an order. */

@@ -1,14 +1,8 @@
 // The report as a paper for the governor.
 
 import type {Reader} from '#core'
-import {
-  type ApprovalKind,
-  type ApprovalRequest,
-  type DocumentBody,
-  decisionsOf,
-  missingLines,
-  ownDuty,
-} from '#services/approvals'
+import {type ApprovalKind, type ApprovalRequest, decisionsOf, missingLines, ownDuty} from '#services/approvals'
+import {readDocumentBody} from '#services/documents'
 import {bangkokDay} from '#thai'
 import {throughDeputy, toGovernor} from '../../approval.ts'
 import {memorandum} from '../../memorandum.ts'
@@ -77,9 +71,7 @@ async function drawReport(db: Reader, engagementId: string): Promise<ApprovalReq
     title: `${await reportTitle(db, engagement)}${more}`,
     amount: null,
     asks: (await ordersOf(db, report.id)).length > 0 ? 'orders' : 'information',
-    ...(report.document
-      ? {document: JSON.parse(report.document) as DocumentBody}
-      : await liveBody(db, engagement, report)),
+    ...(report.document ? {document: readDocumentBody(report.document)} : await liveBody(db, engagement, report)),
   }
 }
 

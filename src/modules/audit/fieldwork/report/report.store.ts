@@ -1,4 +1,5 @@
 import {type Reader, withEvents} from '#core'
+import {readJson} from '#lib'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import {sampleKinds} from '../../analytics/analysis/analysis.ts'
 import type {EngagementReportTable, ReportOrderTable} from '../../tables.ts'
@@ -67,7 +68,7 @@ export async function ordersOf(db: Reader, reportId: string): Promise<OrderRow[]
     .orderBy('reportOrder.position')
     .orderBy('reportOrder.id')
     .execute()
-  const ids: string[] = rows.flatMap(({findingIds}) => JSON.parse(findingIds ?? '[]'))
+  const ids: string[] = rows.flatMap(({findingIds}) => readJson(findingIds ?? '[]'))
   const numbered = db.selectFrom('finding').select(['id', 'number']).where('state', '<>', 'withdrawn').orderBy('number')
   const named = ids.length > 0 ? await numbered.where('id', 'in', ids).execute() : []
   return rows.map((row) => {

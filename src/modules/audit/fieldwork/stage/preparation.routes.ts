@@ -1,6 +1,7 @@
 // One page for the team, the audit days, the scope and the notice.
 
 import type {Deps, Translate} from '#core'
+import {readJson} from '#lib'
 import {duplicateNumberQuestions, originalFields} from '#services/documents'
 import {type Ctx, type FormState, type Input, type Routes, translatorFor} from '#web'
 import {problemAt} from '#web/fields'
@@ -47,8 +48,8 @@ async function load(ctx: Ctx, deps: Deps) {
     file,
     members,
     auditors: auditors.map((each) => ({...each, fixed: members.some(({who}) => who === each.value)})),
-    plannedAuditors: JSON.parse(planned?.item.auditors ?? '[]') as string[],
-    plannedMonths: JSON.parse(planned?.item.months ?? '[]') as number[],
+    plannedAuditors: readJson(planned?.item.auditors ?? '[]'),
+    plannedMonths: readJson(planned?.item.months ?? '[]'),
     planYear: planned?.plan.fiscalYear ?? engagement.fiscalYear,
     lastScope: await lastScope(deps.db, ctx.state.caller.ability, engagement),
     version: jointVersion(engagement.version, members, file.small.slot),

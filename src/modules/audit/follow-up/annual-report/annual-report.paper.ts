@@ -1,7 +1,8 @@
 // The annual report as a paper for the governor.
 
 import type {Deps, Reader} from '#core'
-import {type ApprovalKind, type ApprovalRequest, changedLines, type DocumentBody} from '#services/approvals'
+import {type ApprovalKind, type ApprovalRequest, changedLines} from '#services/approvals'
+import {readDocumentBody} from '#services/documents'
 import type {Day} from '#thai'
 import {throughDeputy, toGovernor} from '../../approval.ts'
 import {memorandum} from '../../memorandum.ts'
@@ -9,7 +10,7 @@ import {auditUnitNames} from '../../planning/auditor/auditor.store.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {annualReportEnded, proposeAnnualReport, reopenAnnualReport} from './annual-report.actions.ts'
 import {annualReportById, annualReports} from './annual-report.store.ts'
-import {annualReportMatter, annualReportPath, type Figures, isFromPaper} from './annual-report.ts'
+import {annualReportMatter, annualReportPath, isFromPaper, readAnnualFigures} from './annual-report.ts'
 import {annualReportBody} from './annual-report-document.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
 
@@ -38,7 +39,7 @@ export const annualReportApproval: ApprovalKind = {
   async drifted(deps, db, {subjectId}) {
     const row = await annualReportById(db, subjectId)
     if (!row?.figures) return []
-    const frozen: Figures = JSON.parse(row.figures)
+    const frozen = readAnnualFigures(row.figures)
     const now = await figuresOf(deps, db, row.unitId, row.fiscalYear, frozen.asOf)
     // an agency or an auditor that was only renamed is no difference
     const unnamed = (rows: object[] = []) =>
@@ -53,7 +54,10 @@ export const annualReportApproval: ApprovalKind = {
     return changedLines(annualReportBody(row, frozen).document, annualReportBody(row, now).document)
   },
   printed: annualReportSheet,
-  earliestDay: async (db, id) => JSON.parse((await annualReportById(db, id))?.figures ?? '{}').asOf,
+  async earliestDay(db, id) {
+    const figures = (await annualReportById(db, id))?.figures
+    return figures ? readAnnualFigures(figures).asOf : undefined
+  },
   propose: proposeAnnualReport,
   ended: annualReportEnded,
   reopen: reopenAnnualReport,
@@ -65,7 +69,7 @@ async function drawAnnualReport(db: Reader, id: string): Promise<ApprovalRequest
   if (!row?.document) return null
   const unitName = (await auditUnitNames(db, [row.unitId])).get(row.unitId) ?? ''
   const title = titleOf(row)
-  const document = JSON.parse(row.document) as DocumentBody
+  const document = readDocumentBody(row.document)
   return {unitId: row.unitId, unitName, title, amount: null, asks: 'information', document}
 }
 
@@ -74,6 +78,6 @@ const titleOf = ({fiscalYear}: AnnualAuditReportTable): string =>
 
 /** The report as it was proposed or, before that, as it would be today. */
 async function bodyToday(deps: Deps, db: Reader, row: AnnualAuditReportTable, today: Day) {
-  if (row.document) return {document: JSON.parse(row.document) as DocumentBody}
+  if (row.document) return {document: readDocumentBody(row.document)}
   return annualReportBody(row, await figuresOf(deps, db, row.unitId, row.fiscalYear, today))
 }

@@ -33,10 +33,10 @@ import {annualReports, visibleAnnualReports} from './annual-report.store.ts'
 import {
   annualReportPath,
   annualReportsPath,
-  type Figures,
   isFirstDraft,
   isFromPaper,
   missingOf,
+  readAnnualFigures,
   typedParts,
 } from './annual-report.ts'
 import {figuresOf} from './annual-report-figures.store.ts'
@@ -158,7 +158,7 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   if (isFromPaper(row))
     return show(ctx, deps, 'audit/annual-report/on-paper', annualReportFrame(data, translatorFor(ctx)))
   const figures = row.figures
-    ? (JSON.parse(row.figures) as Figures)
+    ? readAnnualFigures(row.figures)
     : await figuresOf(deps, deps.db, unitId, fiscalYear, deps.clock.today())
   show(ctx, deps, 'audit/annual-report/show', annualReportPage(data, figures, readerOf(ctx, deps)))
 }

@@ -2,7 +2,7 @@ import {type Ability, entity, type Reader, rowById} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import type {SentBalance} from '../finding/opening-balance.ts'
-import {annualReportPath, type Figures} from './annual-report.ts'
+import {annualReportPath, readAnnualFigures} from './annual-report.ts'
 
 export const annualReports = entity('annualAuditReport', {
   subject: 'AnnualAuditReport',
@@ -39,6 +39,6 @@ export async function findLastAnnualClosing(db: Reader, unitId: string, from: Da
     .orderBy('fiscalYear', 'desc')
     .executeTakeFirst()
   if (!report?.figures) return undefined
-  const {asOf, open, unreturned}: Figures = JSON.parse(report.figures)
+  const {asOf, open, unreturned} = readAnnualFigures(report.figures)
   return {until: asOf, count: open, amount: unreturned?.reduce((sum, {amount}) => sum + amount, 0) ?? null}
 }

@@ -1,12 +1,14 @@
 // The audit unit's annual report: its parts, and the figures taken from the records.
 
 import type {Translate} from '#core'
+import {type AcceptedBy, frozenJsonReader} from '#lib'
 import type {UnitStatus} from '#services/handover'
 import type {Day} from '#thai'
 import {type Fate, fateText} from '../../planning/plan/annual-audit-plan.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import type {TortTotals, Unreturned} from '../finding/balance.ts'
 import type {PeriodBalances} from '../finding/opening-balance.ts'
+import {annualFiguresSchema} from './annual-figures.schema.ts'
 
 export const annualReportMatter = 'annual-audit-report'
 
@@ -117,3 +119,8 @@ export type Figures = {
   peerReviews: number
   secondLooks: number
 }
+
+export const readAnnualFigures = frozenJsonReader<AcceptedBy<typeof annualFiguresSchema, Figures>>(
+  'annual figures',
+  annualFiguresSchema,
+)

@@ -1,4 +1,6 @@
 // The tables of findings, of their follow-up, and of the reports about them.
+
+import type {Json} from '#lib'
 import type {Recorded} from '../../paper-columns.ts'
 
 declare module '#core' {
@@ -212,7 +214,7 @@ export type ReportOrderTable = {
   byWhen: string | null
   /** The day that he wrote instead when he signed. */
   writtenDay: string | null
-  findingIds: string | null
+  findingIds: Json<string[]> | null
 }
 
 /**

@@ -1,6 +1,6 @@
 // The long-term audit plan: what is audited in which of three to five fiscal years. The governor decides on each
 // edition.
-import type {Message} from '#lib'
+import {type Message, readJson} from '#lib'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 
 export const longTermMatter = 'long-term-audit-plan'
@@ -15,7 +15,7 @@ export type Span = Pick<LongTermAuditPlanTable, 'fromYear' | 'toYear'>
 export const yearsOf = ({fromYear, toYear}: Span): number[] =>
   Array.from({length: toYear - fromYear + 1}, (_, at) => fromYear + at)
 
-export const itemYears = ({years}: {years: string}): number[] => JSON.parse(years) as number[]
+export const itemYears = ({years}: {years: string}): number[] => readJson<number[]>(years)
 
 type StoredPlan = Span & Pick<LongTermAuditPlanTable, 'id' | 'state'>
 

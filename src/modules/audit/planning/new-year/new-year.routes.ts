@@ -1,7 +1,7 @@
 // The two forms that begin a year's plan, in either order: unfinished audits, and the draft.
 
 import {can, type Deps, type Translate} from '#core'
-import {conflict, notFound} from '#lib'
+import {conflict, notFound, readJson} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes} from '#web'
 import {anyTicked, optionalText} from '#web/fields'
@@ -99,7 +99,7 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
           outcome: drop ? 'dropped' : isOpen ? 'open' : 'carried',
           personDays: item?.personDays ?? daysLeft,
           budget: (item ?? audit.item)?.budget ?? 0,
-          months: item ? JSON.parse(item.months) : audit.proposedMonths,
+          months: item ? readJson(item.months) : audit.proposedMonths,
           reason: carried?.why ?? drop?.reason,
         }
       }),

@@ -1,7 +1,7 @@
 // What the plan of a new year is drafted from.
 
 import type {Ability, Reader} from '#core'
-import {idsOf} from '#lib'
+import {idsOf, readJson} from '#lib'
 import {isGoneOn, lastDays} from '#modules/personnel'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {agenciesById} from '../../agencies.ts'
@@ -84,7 +84,7 @@ async function thingFinder(db: Reader, things: AuditableTable[], items: Item[]) 
 /** Its team, or else the auditors whom last year's plan named. */
 export async function auditorsOf(db: Reader, {engagement, item}: UnfinishedAudit, today: Day): Promise<string[]> {
   const members = engagement ? (await membersOf(db, engagement.id)).filter((each) => isOnFrom(each, today)) : []
-  return members.length > 0 ? members.map(({officialId}) => officialId) : JSON.parse(item?.auditors ?? '[]')
+  return members.length > 0 ? members.map(({officialId}) => officialId) : readJson(item?.auditors ?? '[]')
 }
 
 /** The planned person-days less the hours recorded before the new year, and at least one. */

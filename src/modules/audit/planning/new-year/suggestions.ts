@@ -1,5 +1,6 @@
 // The items that a new plan is offered, from the long-term plan, the high risks and last year's plan.
 import {type Translate, translator} from '#core'
+import {readJson} from '#lib'
 import {fiscalYearOf, monthOf} from '#thai'
 import type {AuditableTable} from '../../tables.ts'
 import {fiscalMonths} from '../plan/annual-audit-plan.ts'
@@ -31,7 +32,7 @@ function candidatesOf(read: NewYearRead): Candidate[] {
   const {year, things, thingOf, lastScoreOf, basis, agencies} = read
   const riskOf = (thing: AuditableTable) => thing.risk ?? lastScoreOf(thing)?.risk ?? 0
   const longTerm = read.longTermItems
-    .filter(({years}) => JSON.parse(years).includes(year))
+    .filter(({years}) => readJson(years).includes(year))
     .map((item): Candidate => ({...item, source: 'longTerm', thing: thingOf(item)}))
   const isNew = (candidate: Candidate) => !longTerm.some((item) => covers(read, item, candidate))
   const high = things.filter((thing) => riskOf(thing) >= basis.highFrom).sort((a, b) => riskOf(b) - riskOf(a))
@@ -73,7 +74,7 @@ export function suggestedItems(read: NewYearRead) {
       : candidate.what
     if (toCome.some(isIt) || planned.some((item) => isSameAudit(item, {what, agencyId}))) return []
     const last = lastItems.find((item) => item.id === id) ?? lastItems.find(isIt)
-    const months: number[] = JSON.parse(last?.months ?? '[]')
+    const months = readJson(last?.months ?? '[]')
     const personDays = last?.personDays ?? days[Math.floor(days.length / 2)] ?? usualPersonDays
     const kind = candidate.kind ?? 'compliance'
     const isUnfinished = leftover !== undefined && !leftover.isFieldworkOver
@@ -84,7 +85,7 @@ export function suggestedItems(read: NewYearRead) {
       objective: last?.objective ?? thai('planDraft.objective', {what, kind: thai(`audit.kind.${kind}`)}),
       why: candidate.why ?? sourceOf(source, thai),
       times: last?.times ?? 1,
-      auditors: JSON.parse(last?.auditors ?? '[]') as string[],
+      auditors: readJson(last?.auditors ?? '[]'),
       budget: last?.budget ?? 0,
     }
     // a long-term plan says itself which audits come again

@@ -1,5 +1,5 @@
 import {assertUnchanged, can, type Deps, insertOrRefuse, type Tx} from '#core'
-import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
+import {conflict, invalid, invalidField, newId, notFound, type Problem, readJson} from '#lib'
 import {type Ended, isBeingCorrected, proposalDay, propose, type Routing} from '#services/approvals'
 import {agencies} from '../../agencies.ts'
 import {changesOf} from '../../approval.ts'
@@ -196,7 +196,7 @@ async function assertKnown(
   if (carried.some((item) => item.id === current?.id && item.agencyId !== input.agencyId && !item.agencyClosedOn))
     wrong('agencyId', 'carryOver.problem.agency')
   const people = new Set((await visibleAuditors(tx.db, tx.ability)).map(({id}) => id))
-  const before = current ? (JSON.parse(current.auditors) as string[]) : []
+  const before = current ? readJson(current.auditors) : []
   if (input.auditors.some((id) => !people.has(id) && !before.includes(id))) wrong('auditors', 'form.choiceUnknown')
   if (input.orderedOn !== null && input.orderedOn > tx.today) wrong('orderedOn', 'audit.problem.notYet')
   if (problems.length > 0) throw invalid(problems)

@@ -1,5 +1,5 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
-import {idsOf} from '#lib'
+import {idsOf, readJson} from '#lib'
 import {stateBadge} from '#services/approvals'
 import {type History, historyModel} from '#services/history'
 import {plainList} from '#services/lists'
@@ -36,7 +36,7 @@ function itemOf(
   edits: boolean,
   t: Translate,
 ) {
-  const months = JSON.parse(item.months) as number[]
+  const months = readJson(item.months)
   const fate = inner?.fates.get(item.lineageId)
   return {
     number: at + 1,
@@ -52,7 +52,7 @@ function itemOf(
     months: fiscalMonths.map((month) => ({on: months.includes(month), label: t(`audit.month.${month}`)})),
     monthWords: months.map((month) => t(`audit.month.${month}`)).join(' '),
     times: item.times,
-    auditors: (JSON.parse(item.auditors) as string[])
+    auditors: readJson(item.auditors)
       .map((id) => names.get(id) ?? t('audit.plan.formerAuditor'))
       .join(', '),
     personDays: item.personDays,

@@ -2,7 +2,7 @@
 // out.
 
 import {type Reader, translator} from '#core'
-import {idsOf} from '#lib'
+import {idsOf, readJson} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
@@ -182,7 +182,7 @@ async function blocksOf(
   const basis = await basisOfYear(db, unitId, year)
   const {days} = workingDaysOf(year, await holidayCalendar(db))
   const capacity = capacityOf(edition, items, days)
-  const people = [...new Set(items.flatMap(({auditors}) => JSON.parse(auditors) as string[]))]
+  const people = [...new Set(items.flatMap(({auditors}) => readJson(auditors)))]
   const called = people.length > 0 ? await auditorNames(db, people) : new Map<string, string>()
   const leavers = isCopy || edition.earlierOn ? [] : await leaversOf(db, plan, items.map(listsOf))
   for (const {id, name, lastDay} of leavers.filter((each) => each.items.length > 0))
@@ -247,7 +247,7 @@ const itemTable = (items: PlanItemRow[]): DocumentBlock => ({
       cell(item.carriedFromYear ? `${item.what} (${t('carryOver.from', {year: item.carriedFromYear})})` : item.what),
       cell(item.agencyName),
       cell(t(`audit.kind.${item.kind}`)),
-      cell((JSON.parse(item.months) as number[]).map(monthWord).join(' ')),
+      cell(readJson(item.months).map(monthWord).join(' ')),
       figure(String(item.times)),
       figure(String(item.personDays)),
       figure(formatBaht(item.budget)),
@@ -267,7 +267,9 @@ const itemTable = (items: PlanItemRow[]): DocumentBlock => ({
 
 function detailsOf(items: PlanItemRow[], names: ReadonlyMap<string, string>): DocumentBlock[] {
   const itemBlocks = (item: PlanItemRow, at: number) => {
-    const people = (JSON.parse(item.auditors) as string[]).map((id) => names.get(id) ?? '').filter(Boolean)
+    const people = readJson(item.auditors)
+      .map((id) => names.get(id) ?? '')
+      .filter(Boolean)
     const order = item.orderedBy
       ? ` ตามคำสั่งของ${item.orderedBy} หนังสือที่ ${item.orderLetter ?? ''}${item.orderedOn ? ` ลงวันที่ ${formatDay(item.orderedOn, 'th', 'long')}` : ''}`
       : ''

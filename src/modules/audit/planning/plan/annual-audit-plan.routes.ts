@@ -1,6 +1,6 @@
 import {z} from 'zod'
 import {can, type Deps, type Translate} from '#core'
-import {conflict, idPattern, notFound, orNotFound} from '#lib'
+import {conflict, idPattern, notFound, orNotFound, readJson} from '#lib'
 import {withCorrection} from '#services/approvals'
 import {showIssued} from '#services/documents'
 import {offerSigners} from '#services/from-paper'
@@ -319,7 +319,7 @@ function planItemRoutes(router: Routes, deps: Deps): void {
     },
     ...itemForm(deps),
     merges: true,
-    values: ({item}) => ({...item, months: JSON.parse(item.months), auditors: JSON.parse(item.auditors)}),
+    values: ({item}) => ({...item, months: readJson(item.months), auditors: readJson(item.auditors)}),
     version: ({item}) => item.version,
     async run(tx, {item, ...plan}, input, {version}) {
       await changeItem(tx, plan.id, item.id, {...input, version})

@@ -1,8 +1,7 @@
 // Whether the auditors that a plan names will still be there, may do its audits, and are as many as it says.
 
 import {historyOf, type Reader} from '#core'
-import type {Message, Problem} from '#lib'
-import {idsOf} from '#lib'
+import {idsOf, type Message, type Problem, readJson} from '#lib'
 import {isGoneOn, lastDays} from '#modules/personnel'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {problemAt} from '#web/fields'
@@ -18,8 +17,8 @@ type Plan = Pick<AnnualAuditPlanTable, 'unitId' | 'fiscalYear'>
 type Staffed = {months: readonly number[]; auditors: readonly string[]}
 
 export const listsOf = ({months, auditors}: Pick<PlanItemTable, 'months' | 'auditors'>) => ({
-  months: JSON.parse(months) as number[],
-  auditors: JSON.parse(auditors) as string[],
+  months: readJson(months),
+  auditors: readJson(auditors),
 })
 
 export const firstMonthOf = (year: number, months: readonly number[]) =>

@@ -1,5 +1,7 @@
 // The basis of planning: risk factors and their weights, the scale, the limit for high risk, and the money the unit may
 // audit.
+
+import {readJson} from '#lib'
 import type {PlanningBasisTable} from '../../tables.ts'
 
 /** The default factors, with weights in hundredths. Each office can change them from a fiscal year on. */
@@ -40,8 +42,8 @@ type Stored = Pick<PlanningBasisTable, 'id' | 'scale' | 'highFrom' | 'factors' |
 const basisOf = (row: Stored): PlanningBasis => ({
   scale: row.scale === 5 ? 5 : 3,
   highFrom: row.highFrom,
-  factors: JSON.parse(row.factors) as Factor[],
-  sources: JSON.parse(row.sources) as BudgetSource[],
+  factors: readJson<Factor[]>(row.factors),
+  sources: readJson<BudgetSource[]>(row.sources),
 })
 
 /** The basis of a fiscal year: the latest one that was set for this year or an earlier one. */

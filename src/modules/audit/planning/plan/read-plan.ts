@@ -1,7 +1,7 @@
 // Reads what the pages of an annual plan need, with the same few queries however large the plan is.
 
 import {type Caller, can, type Deps, translator} from '#core'
-import {idsOf, notFound, orNotFound} from '#lib'
+import {idsOf, notFound, orNotFound, readJson} from '#lib'
 import {timelineFor} from '#services/history'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf, type Lang} from '#thai'
@@ -41,7 +41,7 @@ export async function readPlan(
   if (!edition) throw notFound()
   const planned = await itemsOf(db, edition.id)
   const items = inspects ? planned : await withoutSpecial(deps, plan, planned)
-  const people = [...new Set(items.flatMap(({auditors}) => JSON.parse(auditors) as string[]))]
+  const people = [...new Set(items.flatMap(({auditors}) => readJson(auditors)))]
   const basis = await basisOfYear(db, plan.unitId, plan.fiscalYear)
   return {
     plan,

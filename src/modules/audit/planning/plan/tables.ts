@@ -1,4 +1,6 @@
 // The tables of annual and long-term plans.
+
+import type {Json} from '#lib'
 import type {Approver} from '../../approver.ts'
 import type {Approved, Published, Recorded} from '../../paper-columns.ts'
 
@@ -34,7 +36,7 @@ export type LongTermItemTable = {
   agencyId: string
   auditableId: string | null
   kind: string
-  years: string
+  years: Json<number[]>
   why: string | null
   version: number
 }
@@ -92,9 +94,9 @@ export type PlanItemTable = {
   kind: string
   objective: string
   why: string | null
-  months: string
+  months: Json<number[]>
   times: number
-  auditors: string
+  auditors: Json<string[]>
   personDays: number
   budget: number
   orderedBy: string | null

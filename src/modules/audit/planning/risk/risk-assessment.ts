@@ -1,6 +1,7 @@
 // Assessing the risk of auditable items: each auditor gives scores with reasons, the head concludes the year's
 // assessment, and a proposed plan freezes it.
 import type {Translate} from '#core'
+import {readJson} from '#lib'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
 import type {FactorKey} from '../plan/planning-basis.ts'
 
@@ -9,7 +10,7 @@ export const riskOfYear = (year: number): string => `${riskPath}?year=${year}`
 export const gridPath = `${riskPath}/grid`
 export const carryPath = `${riskPath}/carry`
 
-export const scoresOf = ({scores}: RiskOpinionTable) => JSON.parse(scores) as Record<FactorKey, number>
+export const scoresOf = ({scores}: RiskOpinionTable) => readJson<Record<FactorKey, number>>(scores)
 
 /**
  * Says how many things have no score; null if all have one. Earlier versions concluded such assessments, and a thing

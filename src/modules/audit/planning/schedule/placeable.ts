@@ -1,5 +1,6 @@
 // What the form of the schedule offers to place, with the dates from the plan.
 import type {Translate} from '#core'
+import {readJson} from '#lib'
 import type {Day} from '#thai'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
 import {nameOf} from '../../fieldwork/engagement/engagement.page.ts'
@@ -33,7 +34,7 @@ export const placeablesOf = (
     value: `item.${item.lineageId}`,
     year: item.year,
     label: t('schedule.itemToOpen', {year: item.year, what: item.what}),
-    ...firstMonths(item.year, JSON.parse(item.months) as number[]),
+    ...firstMonths(item.year, readJson(item.months)),
     personDays: item.personDays,
   })),
 ]

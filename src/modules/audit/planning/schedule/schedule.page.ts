@@ -1,4 +1,5 @@
 import {can, type Translate, translator} from '#core'
+import {readJson} from '#lib'
 import {isGoneOn, type LastDayOf} from '#modules/personnel'
 import {type Calendar, fiscalYearOf, formatDay, fullName, type Lang} from '#thai'
 import {confirmButton, type PageReader} from '#web'
@@ -247,7 +248,7 @@ export function unplacedOf({year, toPlace, unopened}: ScheduleRead, leads: boole
       href: null,
       number: null,
       under: t('schedule.notOpened', {agency: item.agencyName}),
-      months: formatMonths(JSON.parse(item.months) as number[], t),
+      months: formatMonths(readJson(item.months), t),
       personDays: item.personDays,
       left: item.personDays,
       place: place('item', item.lineageId),

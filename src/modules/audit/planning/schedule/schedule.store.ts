@@ -2,7 +2,7 @@
 // quarter, and leave.
 
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
-import {idsOf} from '#lib'
+import {idsOf, readJson} from '#lib'
 import {activeLeaveOf, isIllness, type LeaveTable, leaveOfId} from '#modules/personnel'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {planLineageOf} from '../../fieldwork/engagement/engagement.ts'
@@ -86,7 +86,7 @@ export async function plannedTimes(db: Reader, lineageIds: string[]) {
     .where('planEdition.state', '=', 'approved')
     .orderBy('annualAuditPlan.fiscalYear', 'desc')
     .execute()
-  return rows.map((row) => ({...row, months: JSON.parse(row.months) as number[]}))
+  return rows.map((row) => ({...row, months: readJson(row.months)}))
 }
 
 export type ToPlace = Awaited<ReturnType<typeof engagementsToPlace>>[number]
@@ -102,7 +102,7 @@ export async function plannedItems(db: Reader, unitId: string, fiscalYear: numbe
     .where('annualAuditPlan.fiscalYear', '=', fiscalYear)
     .where('planEdition.state', '=', 'approved')
     .execute()
-  return rows.map(({months, ...row}) => ({...row, months: JSON.parse(months) as number[]}))
+  return rows.map(({months, ...row}) => ({...row, months: readJson(months)}))
 }
 
 /** When the engagements of a unit began and ended: those of a year, and others that began or ended during it. */

@@ -1,6 +1,7 @@
 // The work of a year with what the plan in force says of it: open engagements, and items that have none yet. Also the
 // hours spent on it.
 import {type Ability, type Reader, visible, withEvents} from '#core'
+import {readJson} from '#lib'
 import type {Day} from '#thai'
 import {agencyColumns, withAgency} from '../../agency.store.ts'
 import {unopenedItems} from '../../fieldwork/engagement/engagement-list.store.ts'
@@ -17,8 +18,8 @@ const openEngagements = (db: Reader, ability: Ability, unitId: string, year: num
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
 
 const plannedOf = (item: PlanItemRow | undefined) => ({
-  months: item ? (JSON.parse(item.months) as number[]) : null,
-  team: item ? (JSON.parse(item.auditors) as string[]) : [],
+  months: item ? readJson(item.months) : null,
+  team: item ? readJson(item.auditors) : [],
   times: item?.times ?? 1,
   risk: item?.risk ?? null,
   isOrdered: Boolean(item?.orderedBy),

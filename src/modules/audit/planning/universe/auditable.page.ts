@@ -1,5 +1,5 @@
 import {can, canSome, type Translate} from '#core'
-import {cacheFor} from '#lib'
+import {cacheFor, readJson} from '#lib'
 import {type History, historyModel} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import {confirmButton, fact, type PageReader, pageHead} from '#web'
@@ -81,7 +81,7 @@ export function auditablePage(read: OneRead, {ability, lang, t}: PageReader) {
       weight: `${basis.factors.find((factor) => factor.key === key)?.weight ?? 0} %`,
       scores: opinions.map(({accountName, scores}) => ({
         name: accountName,
-        score: (JSON.parse(scores) as Record<string, number>)[key] ?? 0,
+        score: readJson<Record<string, number>>(scores)[key] ?? 0,
       })),
     })),
     assessors: opinions.map(({accountName, risk}) => ({name: accountName, risk: formatRisk(risk)})),

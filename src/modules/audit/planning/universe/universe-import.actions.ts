@@ -1,5 +1,5 @@
 import type {Caller, Deps, Tx} from '#core'
-import {conflict, invalidField, notFound} from '#lib'
+import {conflict, invalidField, notFound, readJson} from '#lib'
 import type {Table} from '#lib/tables'
 import {unitDirectory, unitsFor, unitVocabularies} from '#modules/personnel'
 import {type About, dropTable, type Intake, type Taken} from '#services/imports'
@@ -29,7 +29,7 @@ const eventOf = (verb: string, {unitId}: UniverseImportTable) => ({
 })
 
 export const rowsOf = ({content}: Pick<UniverseImportTable, 'content'>): UniverseRow[] =>
-  JSON.parse(content) as UniverseRow[]
+  readJson<UniverseRow[]>(content)
 
 export const countRows = (rows: readonly UniverseRow[]) => ({
   new: rows.filter(({outcome}) => outcome === 'new').length,

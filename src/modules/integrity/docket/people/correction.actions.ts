@@ -1,7 +1,7 @@
 // Corrects what a docket is called and how it came in, and undoes its withdrawal.
 
 import {type Ability, can, type Tx} from '#core'
-import {conflict, forbidden} from '#lib'
+import {conflict, forbidden, readJson} from '#lib'
 import {deadlines} from '#modules/compliance'
 import {noteLateEntry, restoreMark} from '#services/from-paper'
 import {readSetting} from '#services/settings'
@@ -134,9 +134,7 @@ async function moveOrigin(tx: Tx, at: At, {receivedOn, originOn: day}: Facts): P
   const details = {...step.details, ...(timely ? {causeKnownOn: day, late: undefined, ...timely} : {centreOn: day})}
   const fresh = [{label, value: {key: 'docket.day', values: {day}}}, ...(timely ? describeInTime(timely) : [])]
   const row = await steps.locked(tx, step.id, null)
-  const summary = (JSON.parse(row.said) as StepSummary).map(
-    (old) => fresh.find((each) => each.label === old.label) ?? old,
-  )
+  const summary = readJson<StepSummary>(row.said).map((old) => fresh.find((each) => each.label === old.label) ?? old)
   const changes = {onDay: receivedOn, details: JSON.stringify(details), said: JSON.stringify(summary)}
   await steps.change(tx, row, changes, 'step-corrected', {unitId: at.docket.unitId})
 }
@@ -182,7 +180,7 @@ const takenAgain: Step['kind'][] = ['joined', 'sent-to-committee']
 async function restoreStep(tx: Tx, {deps, docket}: At, row: StepTable, reason: string): Promise<boolean> {
   const kind = kindOf(row.kind)
   if (!kind || takenAgain.includes(row.kind)) return false
-  const step = {...row, details: JSON.parse(row.details)} as Step
+  const step = {...row, details: readJson(row.details)} as Step
   const now = stepContext(tx, deps, await lockDocket(tx, docket.id), row.accusedId)
   const at = {...now, today: row.onDay, fromPaper: Boolean(kind.signed)}
   if (kind.revert && (await kind.problems?.(at, step))?.length) return false

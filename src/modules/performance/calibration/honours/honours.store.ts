@@ -1,5 +1,6 @@
 import {sql} from 'kysely'
 import {lockRow, type Reader, type Writer, withEvents} from '#core'
+import {readJson} from '#lib'
 import {formatWeight} from '../../decimal.ts'
 import {roundSubject} from '../../round/round.ts'
 import type {AppraisalHonoursTable} from '../tables.ts'
@@ -12,7 +13,7 @@ export const honours = withEvents('appraisalHonours', {
   as: {number: 'announcementNumber'},
   say: {
     percents: (percents) =>
-      (JSON.parse(percents) as {grade: string; percent: number}[])
+      readJson(percents)
         .map(({grade, percent}) => `${grade} ${formatWeight(percent)}%`)
         .join(', '),
   },

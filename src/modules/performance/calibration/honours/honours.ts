@@ -1,4 +1,6 @@
 // Publishes the names of officials graded ดีเด่น and ดีมาก (AP-06).
+
+import {readJson} from '#lib'
 import {roundPath} from '../../round/round.ts'
 import type {AppraisalHonoursTable} from '../tables.ts'
 
@@ -8,4 +10,4 @@ export const publicationPath = (roundId: string): string => `${roundPath(roundId
 export const honoursPrintPath = (roundId: string): string => `${publicationPath(roundId)}/print`
 
 export const percentsOf = ({percents}: Pick<AppraisalHonoursTable, 'percents'>): {grade: string; percent: number}[] =>
-  JSON.parse(percents)
+  readJson(percents)

@@ -1,5 +1,6 @@
 import {can} from '#core'
 import {type Facts, fullBatch, type RuleSubject, type Subject, type Term} from '#core/rules'
+import {readJson} from '#lib'
 import {personnelTypeFact} from '#modules/personnel'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
 import {gradeOf} from '../../appraisal/score.ts'
@@ -62,7 +63,7 @@ export function factsOfAppraisal(
     onProbation: row.onProbation === 1,
     ...(known ? {score: whole(score)} : {}),
     grade: known ? grade : null,
-    gradeFromBands: known ? gradeOf(score, JSON.parse(row.bands)) : null,
+    gradeFromBands: known ? gradeOf(score, readJson(row.bands)) : null,
   }
 }
 

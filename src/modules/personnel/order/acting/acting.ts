@@ -1,7 +1,7 @@
 // Orders by which somebody acts for another: in a vacant position, for a head who is away, or on delegated authority.
 
 import type {MandateKind, Office, Translate} from '#core'
-import type {Message} from '#lib'
+import {type Message, readJson} from '#lib'
 import {addDays, type Day} from '#thai'
 import type {Input} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
@@ -41,7 +41,7 @@ export const lineOfActing = ({
 }: ActingLine): NewLine & {details: Power} => ({...openLine(officialId), toUnitId, untilOn, consent, details: power})
 
 export const powerOf = ({action, details}: Pick<OrderLineTable, 'action' | 'details'>): Power | null =>
-  actsAs(action) === null || details === null ? null : (JSON.parse(details) as Power)
+  actsAs(action) === null || details === null ? null : readJson<Power>(details)
 
 /** The last day of the power, which is never after the last day of service. Null for no end. */
 export function lastDay(

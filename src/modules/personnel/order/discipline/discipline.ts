@@ -1,6 +1,6 @@
 // Orders of discipline. They are drafted and signed in a secret docket, and come into the register only as issued.
 import type {Translate} from '#core'
-import type {Message} from '#lib'
+import {type Message, readJson} from '#lib'
 import type {Day} from '#thai'
 import type {DisciplineAction, DisciplineKind} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
@@ -43,6 +43,6 @@ export type DisciplinePlan = {
 
 /** The cut that a line orders, for whoever pays him; null if it orders none. */
 export function payText({details}: Pick<OrderLineTable, 'details'>, t: Translate): string | null {
-  const {cut} = JSON.parse(details ?? '{}') as {cut?: Cut}
+  const {cut} = readJson<{cut?: Cut}>(details ?? '{}')
   return cut ? t('order.changeOf.cut', {...cut, total: cut.aMonth * cut.months}) : null
 }

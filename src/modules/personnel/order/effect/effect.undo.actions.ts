@@ -2,7 +2,7 @@
 // while no later change rests on it.
 
 import {inBatches, type Reader, readInBatches, type Tx} from '#core'
-import {idsOf} from '#lib'
+import {idsOf, readJson} from '#lib'
 import {keyAnew} from '../../liaison/keying.store.ts'
 import {holdingOn} from '../../official/moment/moment.store.ts'
 import {happened} from '../../official/official.actions.ts'
@@ -85,7 +85,7 @@ function rowBefore(
     const holds = holding.get(kind)?.get(row.id)
     return holds ? restored[kind].map((field) => [field, holds[field] ?? null]) : []
   })
-  const before = line.heldBefore === null ? {} : (JSON.parse(line.heldBefore) as Partial<OfficialRow>)
+  const before = line.heldBefore === null ? {} : readJson(line.heldBefore)
   const next: OfficialRow = {...row, ...Object.fromEntries(values), ...before}
   return {...next, ...derivedAnew(row, next), changedAt: tx.now, version: row.version + 1}
 }

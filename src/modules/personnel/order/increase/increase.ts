@@ -1,7 +1,7 @@
 // Orders that a round of salary increases made. Their lines carry how each amount was worked out.
 
 import type {Ability, Deps, Reader, Tx} from '#core'
-import {conflict, type Message, sum} from '#lib'
+import {conflict, type Message, readJson, sum} from '#lib'
 import type {Day} from '#thai'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
@@ -48,7 +48,7 @@ export type IncreaseTerms = {
   arrearsUntil: Day | null
 }
 
-export const termsOf = ({terms}: OrderTable): IncreaseTerms | null => JSON.parse(terms ?? 'null')
+export const termsOf = ({terms}: OrderTable): IncreaseTerms | null => readJson<IncreaseTerms>(terms)
 
 /** What only the module of the rounds can say about their orders. */
 export type SalaryRounds = {
@@ -77,7 +77,7 @@ export function salaryRounds({modules}: Pick<Deps, 'modules'>): Promise<SalaryRo
 }
 
 export const figuresOf = ({details}: Pick<OrderLineTable, 'details'>): IncreaseFigures | null =>
-  (JSON.parse(details ?? '{}') as {increase?: IncreaseFigures}).increase ?? null
+  readJson<{increase?: IncreaseFigures}>(details ?? '{}').increase ?? null
 
 /** He stands in the order only so that it says why. */
 export const isNotRaised = (line: Pick<OrderLineTable, 'details'>): boolean => figuresOf(line)?.percent === 0

@@ -1,4 +1,5 @@
 import {type Caller, type Deps, type Reader, type Translate, translator} from '#core'
+import {readJson} from '#lib'
 import {decisionPath, differencesNotice, knownDecision, lastRemarks} from '#services/approvals'
 import {filesSeenBy} from '#services/files'
 import {signerNotes} from '#services/from-paper'
@@ -300,5 +301,5 @@ async function isListed(db: Reader, order: OrderTable): Promise<boolean> {
 /** The problems of a draft as of today, or those that held up an issued order on its day. */
 async function problemsNow({db}: Deps, order: OrderTable): Promise<LineProblem[]> {
   if (order.state === 'draft') return problemsBefore(db, order)
-  return order.heldUp === null ? [] : (JSON.parse(order.heldUp) as LineProblem[])
+  return order.heldUp === null ? [] : readJson(order.heldUp)
 }

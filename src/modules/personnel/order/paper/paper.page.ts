@@ -1,7 +1,7 @@
 // The printed order of the province (คำสั่ง). Several people are listed in an annex (บัญชีแนบท้าย).
 
 import {type Caller, can, type Deps, type Reader, translator} from '#core'
-import {notFound} from '#lib'
+import {notFound, readJson} from '#lib'
 import {decisionsOf, holderOn} from '#services/approvals'
 import {
   applyWording,
@@ -88,7 +88,7 @@ export const requireOrderAuthor: RequireAuthor = async (_, db, caller, id) => {
 export async function frozenRequestOf(db: Reader, {id, folderId, state}: OrderTable) {
   const [request] = state === 'draft' || state === 'discarded' ? [] : await decisionsOf(db, 'Order', folderId ?? id)
   if (!request) return null
-  const names: Record<string, string> = JSON.parse(request.names ?? '{}')
+  const names = readJson(request.names ?? '{}')
   return {id: request.id, isLegacy: !('orderText' in names), orderText: names.orderText, warnings: names.warnings ?? ''}
 }
 

@@ -2,7 +2,7 @@
 // one.
 
 import type {Translate} from '#core'
-import type {Message} from '#lib'
+import {type Message, readJson} from '#lib'
 import {addYears, type Day} from '#thai'
 import type {Input} from '#web'
 import type {Entry} from '../../entry/entry.ts'
@@ -28,7 +28,7 @@ export const lineOfRenewal = ({officialId, untilOn, contractNumber}: RenewalLine
 })
 
 export const renewalOf = ({action, details}: Pick<OrderLineTable, 'action' | 'details'>): Renewal | null =>
-  action !== 'renew' || details === null ? null : (JSON.parse(details) as Renewal)
+  action !== 'renew' || details === null ? null : readJson<Renewal>(details)
 
 /** The number of the new contract in words; null if the line renews none. */
 export function renewalText(line: Pick<OrderLineTable, 'action' | 'details'>, t: Translate): string | null {

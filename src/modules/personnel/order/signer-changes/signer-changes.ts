@@ -1,7 +1,7 @@
 // The signer may change a person, post, amount or date by hand. HR then corrects the order before it is numbered.
 import type {Ability, Deps, Reader, Translate} from '#core'
 import {decisionsOf} from '#services/approvals'
-import {signerChangesOf} from '#services/documents'
+import {readSignatureLines, signerChangesOf} from '#services/documents'
 import {salaryRounds} from '../increase/increase.ts'
 import {approvingStep} from '../order.store.ts'
 import {orderPath} from '../order.ts'
@@ -23,7 +23,7 @@ export async function pendingApproval(db: Reader, {id, state, decisionId}: Order
   const [request] = state === 'draft' && decisionId ? await decisionsOf(db, 'Order', id) : []
   const step = request?.state === 'recalled' ? await approvingStep(db, request.id) : undefined
   if (!request || !step?.onPaper) return null
-  const [name = ''] = JSON.parse(step.signature ?? '[]') as string[]
+  const [name = ''] = readSignatureLines(step.signature ?? '[]')
   return {requestId: request.id, name: name.slice(1, -1), day: step.signedOn ?? ''}
 }
 

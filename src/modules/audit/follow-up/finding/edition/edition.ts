@@ -1,9 +1,10 @@
 // A further edition of an issued finding: an amendment or its withdrawal, with the reason.
-import type {Message} from '#lib'
+import {type AcceptedBy, frozenJsonReader, type Message} from '#lib'
 import type {EngagementTable} from '../../../tables.ts'
 import {findingsPath, shownParts} from '../finding.ts'
 import {isFollowedUp} from '../follow-up/follow-up.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
+import {editionContentSchema} from './edition-content.schema.ts'
 
 export const editionMatter = 'finding-edition'
 export const editionSubject = 'FindingEdition'
@@ -21,7 +22,10 @@ export type Wording = Pick<FindingTable, Amendable>
 /** `was`: the edition before, whole. */
 export type Content = {was: Wording; changes: Partial<Wording>}
 
-export const contentOf = ({content}: Pick<FindingEditionTable, 'content'>): Content => JSON.parse(content)
+type ReadEditionContent = (json: string) => AcceptedBy<typeof editionContentSchema, Content>
+export const readEditionContent = frozenJsonReader('edition content', editionContentSchema) as ReadEditionContent
+
+export const contentOf = ({content}: Pick<FindingEditionTable, 'content'>): Content => readEditionContent(content)
 
 export const wordingOf = (finding: Wording): Wording =>
   Object.fromEntries(amendable.map((part) => [part, finding[part]])) as Wording

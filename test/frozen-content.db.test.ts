@@ -1,0 +1,116 @@
+import test, {type ExecutionContext} from 'ava'
+import {sql} from 'kysely'
+import {type Deps, migrate} from '#core'
+import {readFactsAtReport} from '#modules/audit/fieldwork/engagement/at-report.ts'
+import {readSignedContent} from '#modules/audit/fieldwork/paper/working-paper.ts'
+import {readSignedProgramme} from '#modules/audit/fieldwork/programme/programme.ts'
+import {readAnnualFigures} from '#modules/audit/follow-up/annual-report/annual-report.ts'
+import {readEditionContent} from '#modules/audit/follow-up/finding/edition/edition.ts'
+import {readMinutesDocument} from '#modules/committee/minutes/minutes-document.ts'
+import {readFrozenTally, readStatementFigures} from '#modules/compliance/statement/statement.ts'
+import {readStatementText} from '#modules/compliance/statement/statement-text.ts'
+import {readFrozenRisks} from '#modules/control/plan/plan.ts'
+import {readMergedContent} from '#modules/control/report/report.ts'
+import {readOpeningDifference, readSentCounts} from '#modules/damrongtham/report/sent-report.ts'
+import {readPlanRows} from '#modules/duties/ethics/plan.ts'
+import {readPublishedParts} from '#modules/duties/openness/disclosure.ts'
+import {readFrozenMarks} from '#modules/duties/pmqa/standing.ts'
+import {readStepDocument} from '#modules/integrity/step/step.ts'
+import {readAgreementEdition} from '#modules/performance/agreement/change.ts'
+import {readClosingNotice} from '#modules/performance/closing/closing.ts'
+import {readSentProgress} from '#modules/performance/report/report.ts'
+import {readCertificatePayload} from '#modules/personnel/certificate/certificate.ts'
+import {readSignedLeaveForm} from '#modules/personnel/leave/as-signed.ts'
+import {readFrozenEve} from '#modules/personnel/order/frozen-eve.ts'
+import {readSamplePopulation} from '#modules/quality/sample/engagement-sample.ts'
+import {readFrozenNames, readSignedDifferences} from '#services/approvals/decision.ts'
+import {readSignedSnapshot} from '#services/approvals/signed-snapshot.ts'
+import {readDocumentBody} from '#services/documents/body.ts'
+import {readArchivedModel, readSignatureLines} from '#services/documents/frozen-content.ts'
+import {readNamedRecords} from '#services/documents/template.ts'
+import {exampleProvince, seeded} from './support/example.ts'
+import {releasedDatabase} from './support/released.ts'
+import {releasedFormats} from './support/released-formats.ts'
+
+type Row = Record<string, string | null>
+
+/** The reader of each column that holds signed or frozen content. */
+const readers: Record<string, (json: string, row: Row) => unknown> = {
+  'agreementChange.newEdition': readAgreementEdition,
+  'agreementChange.oldEdition': readAgreementEdition,
+  'finalScore.notice': readClosingNotice,
+  'agreementReport.progress': readSentProgress,
+  'annualAuditReport.document': readDocumentBody,
+  'annualAuditReport.figures': readAnnualFigures,
+  'centreReport.counts': readSentCounts,
+  'centreReport.openingDifference': readOpeningDifference,
+  'certificate.said': readCertificatePayload,
+  'complianceStatement.document': readStatementText,
+  'complianceStatement.figures': readStatementFigures,
+  'controlAssessment.signature': readSignatureLines,
+  'controlReport.content': readMergedContent,
+  'controlReport.signature': readSignatureLines,
+  'controlReview.signature': readSignatureLines,
+  'decision.content': readDocumentBody,
+  'decision.differences': readSignedDifferences,
+  'decisionStep.signature': readSignatureLines,
+  'disclosure.content': readPublishedParts,
+  'docketStep.paper': readStepDocument,
+  'docketStep.signature': readSignatureLines,
+  'engagement.atReport': readFactsAtReport,
+  'engagementReport.document': readDocumentBody,
+  'engagementSample.population': readSamplePopulation,
+  'findingEdition.content': readEditionContent,
+  'giftPolicy.signature': readSignatureLines,
+  'issuedPaper.model': readArchivedModel,
+  'issuedPaper.named': readNamedRecords,
+  'link.signature': readSignatureLines,
+  'minutes.document': readMinutesDocument,
+  'officialLeave.asSigned': readSignedLeaveForm,
+  'personnelOrderLine.eve': readFrozenEve,
+  'pmqaAssessment.marks': readFrozenMarks,
+  'qualityAssessment.document': readDocumentBody,
+  'riskPlan.content': readFrozenRisks,
+  'riskPlan.figures': readFrozenRisks,
+  'riskPlan.signature': readSignatureLines,
+  'statementSecretResult.tally': readFrozenTally,
+  'signOff.content': (json, {subject}) =>
+    subject === 'programme' ? readSignedProgramme(json) : readSignedContent(json),
+  'decision.names': (json) => {
+    const {signedSnapshot, plan} = readFrozenNames(json)
+    if (signedSnapshot) readSignedSnapshot(signedSnapshot)
+    if (plan) readPlanRows(plan)
+  },
+}
+
+async function assertContentMatches(t: ExecutionContext, db: Deps['db']) {
+  const mismatches = new Set<string>()
+  let count = 0
+  for (const [name, read] of Object.entries(readers)) {
+    const [table = '', column = ''] = name.split('.')
+    const {rows} = await sql<Row>`select * from ${sql.table(table)} where ${sql.ref(name)} is not null`.execute(db)
+    count += rows.length
+    for (const row of rows) {
+      try {
+        read(row[column] ?? '', row)
+      } catch (error) {
+        mismatches.add(`${name}: ${error}`)
+      }
+    }
+  }
+  t.deepEqual([...mismatches], [])
+  t.true(count > 200)
+}
+
+for (const format of releasedFormats)
+  test.serial(`all frozen content of format ${format} matches its schema`, async (t) => {
+    const db = await releasedDatabase(t, format)
+    await migrate(db)
+    await assertContentMatches(t, db)
+  })
+
+test.serial('all frozen content of the example province matches its schema', async (t) => {
+  t.timeout(300_000)
+  const {db} = await seeded(t, exampleProvince)
+  await assertContentMatches(t, db)
+})
