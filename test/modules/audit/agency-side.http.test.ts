@@ -207,3 +207,11 @@ test('a form that was refused can be read in the other language where it stands'
     'not the address it was sent to',
   )
 })
+
+test('the agency’s list says whether a finding’s date is for the response or for the corrective action', async (t) => {
+  const {contact, issued, answered} = await auditedAgency(t)
+  const finding = await issued()
+  t.regex((await contact.client.get('/audits')).text, /ชี้แจงภายในวันที่<\/span><span class="nowrap">10 ก\.พ\. 2570/)
+  await answered(finding)
+  t.is((await read(contact, '/audits')).findings[0].dueLabel, 'กำหนดแล้วเสร็จ')
+})
