@@ -72,16 +72,18 @@ export function todayPage({tasks, entries, openSteps, counted}: TodayData, reade
     href: task.form ?? task.href,
     ...timing(task, reader),
   })
+  const groupLabel = (task: Task) => text(task.groupLabel ?? task.verb ?? task.label)
   /** A shared row has the place and the date of its most urgent task, and unfolds into its tasks. */
   const rowsOf = (queued: readonly QueuedTask[]) => {
-    const kinds = Map.groupBy(queued, (task) => `${task.section} ${text(task.verb ?? task.label)}`)
+    const kinds = Map.groupBy(queued, (task) => `${task.section} ${groupLabel(task)}`)
     return queued.flatMap((task) => {
       const row = rowOf(task)
-      const alike = kinds.get(`${task.section} ${row.label}`) ?? []
+      const alike = kinds.get(`${task.section} ${groupLabel(task)}`) ?? []
       const isShared = !counted && alike.length >= minGroupSize[task.section === 'signature' ? 'signature' : 'other']
       if (!isShared) return [{...row, items: [] as (typeof row)[]}]
       if (task !== alike[0]) return []
-      return [{...row, note: t('home.shared', {count: total(alike), first: recordOf(task)}), items: alike.map(rowOf)}]
+      const note = t('home.shared', {count: total(alike), first: recordOf(task)})
+      return [{...row, label: groupLabel(task), note, items: alike.map(rowOf)}]
     })
   }
 

@@ -10,6 +10,7 @@ export const itemTasks: ReadTasks = async ({db}, {actor}) => {
   if (!(await hasOpenItems(db, {ownerId: actor.accountId}))) return []
   return (await openItemsOf(db, {accountId: actor.accountId})).map(({id, code, title, kind, fiscalYear, dueOn}) => ({
     label: {key: 'dutyItem.task', values: {code}},
+    groupLabel: {key: 'dutyItem.tasks', values: {kind}},
     about: {key: 'dutyItem.taskOf', values: {title, kind, year: fiscalYear}},
     href: itemPath(id),
     dueOn,

@@ -25,6 +25,8 @@ export type Task = {
   form?: string
   /** What Today and calendars say in place of `label`, if the next step can be named more exactly. */
   verb?: Message
+  /** The label of the row that many such tasks share on Today. Set it if `label` differs from task to task. */
+  groupLabel?: Message
   /**
    * Places the task on Today whatever its day and tone. A `request` comes from a person who waits for the answer. A `note`
    * is a link below the queue. A `standing` task needs no action now, and is left out.

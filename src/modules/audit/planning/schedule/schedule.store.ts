@@ -151,6 +151,7 @@ const slotsUntil = cachedQuery(
       .select([
         'engagementSlot.fromDay',
         'engagementSlot.engagementId',
+        'engagement.title',
         'engagement.startedOn',
         'engagement.fiscalYear',
       ])

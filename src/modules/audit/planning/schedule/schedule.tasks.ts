@@ -1,4 +1,5 @@
 import {type Caller, canSome, type Deps} from '#core'
+import {asText} from '#services/briefing'
 import {countTask, type Task} from '#services/tasks'
 import {addDays, fiscalYearOf} from '#thai'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
@@ -29,6 +30,10 @@ export async function scheduleTasks({db, clock}: Deps, {actor, ability}: Caller)
   return [
     ...countTask('schedule.tile.late', late.length, lateHref, {
       dueOn: begun[0]?.fromDay ?? null,
+      items: late.flatMap((id) => {
+        const slot = begun.find(({engagementId}) => engagementId === id)
+        return slot ? {about: asText(slot.title), form: engagementPath(id), dueOn: slot.fromDay} : []
+      }),
       hasCalendarEntry: true,
       ...(isNamed && {notice: 'none'}),
     }),

@@ -1,0 +1,18 @@
+import test from 'ava'
+import {todayPage} from '#app/today.page.ts'
+import {nobody, translator} from '#core'
+
+function rowSizes(sharedFields: object): number[] {
+  const tasks = ['O1', 'O2', 'O3'].map((code) => ({
+    label: {key: 'dutyItem.task', values: {code}},
+    href: `/${code}`,
+    ...sharedFields,
+  }))
+  const reader = {actor: nobody, today: '2027-10-05', lang: 'en', t: translator('en')} as const
+  return todayPage({tasks, entries: [], openSteps: [], counted: null}, reader).queue.map(({items}) => items.length)
+}
+
+test('tasks with different labels share a row only if they have the same group label', (t) => {
+  t.deepEqual(rowSizes({}), [0, 0, 0])
+  t.deepEqual(rowSizes({groupLabel: {key: 'dutyItem.tasks', values: {kind: 'pmqa'}}}), [3])
+})
