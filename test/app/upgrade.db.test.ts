@@ -65,7 +65,7 @@ once('backup, doctor and trail verify answer on old data and leave it as it is',
   const {out, err} = await run(['doctor'])
   t.regex(err, /This command does not change it/)
   t.regex(out, /– migrations: .*0092/)
-  t.notRegex(out, /Could not check/)
+  t.notRegex(out, /The check could not be run/)
   t.like(JSON.parse((await run(['trail', 'verify', '--json'])).out), {ok: true, seals: 0})
   t.deepEqual(await contentsOf(db), before)
   t.deepEqual(copies(), [])

@@ -49,7 +49,7 @@ test('a backup is OK only once it is made, while it is new and still there', asy
   writeFileSync(join(backups, readdirSync(backups)[0]!), 'cut short')
   t.regex((await check('backup')).message, /may be damaged/)
   rmSync(backups, {recursive: true})
-  t.regex((await check('backup')).message, /no longer at/)
+  t.regex((await check('backup')).message, /no longer be found at/)
 })
 
 test('each folder that cannot be written to is named with its setting, and trying leaves nothing behind', async (t) => {

@@ -443,7 +443,7 @@ test('file and forms stand in English too, with what is to come, what went wrong
   await english(at.client.get(`${at.address}?lang=en`), 'Someone else also holds position number 1')
   await english(at.client.get('/personnel/officials/new?lang=en'), 'Add the official')
   await english(at.client.get(`${at.address}/correction?lang=en`), 'Save the correction')
-  await english(at.client.post(`${at.address}/revelation?lang=en`), 'This is shown only once')
+  await english(at.client.post(`${at.address}/revelation?lang=en`), 'The number is shown only once')
   await english(at.client.post(`${at.address}/correction?lang=en`, {...shown, surname: 'ใหม่'}), 'You entered')
   await english(
     at.client.post('/personnel/officials?lang=en', filledForm(3, at.unitId, {positionType: 'ทั่วไป'})),
