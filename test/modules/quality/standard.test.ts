@@ -53,7 +53,7 @@ test('a new edition is a new file, and old assessments keep theirs', (t) => {
 test('two editions in force on one day are refused with the day that closes the first', (t) => {
   const next = {...fileOf(ours), edition: 'comptroller-general-2571', from: '2027-10-01'}
   t.deepEqual(problemsOf(fileOf(ours), next), [
-    'standards/comptroller-general-2571.json: from: This version comes into force while comptroller-general-2561 is still in force. Set "to" in comptroller-general-2561 to 2027-09-30 or earlier.',
+    'standards/comptroller-general-2571.json: from: The effective dates of this version overlap with comptroller-general-2561. Set "to" in comptroller-general-2561 to 2027-09-30 or earlier.',
   ])
 })
 
@@ -67,8 +67,8 @@ test('everything wrong with a file is told at once, with what was meant', (t) =>
     'standards/comptroller-general-2561.json: standards[0].crosswalk[0]: Unknown reference: 6.21. Did you mean 6.1?',
   ])
   t.deepEqual(problemsOf({...file, use: 'both', name: {th: 'มาตรฐาน'}}), [
-    'standards/comptroller-general-2561.json: name.en: This value is missing. Please add it.',
-    'standards/comptroller-general-2561.json: use: This is not one of the possible values: assessment, crosswalk.',
+    'standards/comptroller-general-2561.json: name.en: A value is required.',
+    'standards/comptroller-general-2561.json: use: The value must be one of the following: assessment, crosswalk.',
   ])
 })
 

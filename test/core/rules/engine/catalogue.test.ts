@@ -89,19 +89,19 @@ test(
   'no citation',
   refused,
   () => withRule({citation: undefined}),
-  `${file}: citation: This value is missing. Please add it.`,
+  `${file}: citation: A value is required.`,
 )
 test(
   'a citation without its legal fact',
   refused,
   () => withRule({citation: {...(soundRule().citation as Json), fact: undefined}}),
-  `${file}: citation.fact: This value is missing. Please add it.`,
+  `${file}: citation.fact: A value is required.`,
 )
 test(
   'an unknown certainty',
   refused,
   () => withRule({citation: {...(soundRule().citation as Json), certainty: 'sure'}}),
-  `${file}: citation.certainty: This is not one of the possible values: confirmed, confirmed-office, confirmed-sister, recalled, doubtful, practice.`,
+  `${file}: citation.certainty: The value must be one of the following: confirmed, confirmed-office, confirmed-sister, recalled, doubtful, practice.`,
 )
 test(
   'an impossible day',
@@ -113,13 +113,13 @@ test(
   'a property a rule file does not have',
   refused,
   () => withVersion({effective: '2020-01-01'}),
-  `${file}: versions[0].effective: This name is not used in rule files. Remove it, or check the spelling.`,
+  `${file}: versions[0].effective: This name is not valid in a rule file. Check the spelling or remove it.`,
 )
 test(
   'nothing required',
   refused,
   () => withVersion({requires: undefined}).filter((line) => !line.includes('sentences')),
-  `${file}: versions[0].requires: This value is missing. Please add it.`,
+  `${file}: versions[0].requires: A value is required.`,
 )
 test(
   'no cases',
@@ -143,13 +143,13 @@ test(
   'a case that expects what is no outcome',
   refused,
   () => problemsOf(textsOf(soundRule(), [...soundCases(), {name: 'x', asOf: '2027-01-15', facts: {}, expect: 'ok'}])),
-  'interior/answered.cases.json: [4].expect: This is not one of the possible values: met, due, breached, undecided, not-applicable.',
+  'interior/answered.cases.json: [4].expect: The value must be one of the following: met, due, breached, undecided, not-applicable.',
 )
 test(
   'cases without their rule',
   refused,
   () => problemsOf([{path: 'interior/gone.cases.json', text: '[]'}]),
-  'interior/gone.cases.json: There are test cases but no rule. Add the rule file, or remove this file.',
+  'interior/gone.cases.json: These test cases have no matching rule. Add the rule file or remove this file.',
 )
 test(
   'versions that overlap',
@@ -171,7 +171,7 @@ test(
   'a number nobody uses',
   refused,
   () => withVersion({parameters: {days: 15, months: 2}}),
-  `${file}: versions[0].parameters.months: No condition uses the parameter months. Use it, or remove it.`,
+  `${file}: versions[0].parameters.months: The parameter months is unused. Use it in a condition or remove it.`,
 )
 test(
   'a setting that is no number of the rule',
@@ -271,7 +271,7 @@ test(
       versions: [{...soundVersion(), applies: {all: [{fact: 'secret', operator: 'equal', value: 'x'}]}}],
       sentences: {...(soundRule().sentences as Json), 'not-applicable': {th: '{{secret}}', en: '-'}},
     }).filter((line) => line.includes('not-applicable')),
-  `${file}: sentences.not-applicable.th: The sentence shows secret, which is confidential. Rewrite it without that fact.`,
+  `${file}: sentences.not-applicable.th: The sentence reveals the confidential fact secret. Remove this fact from the sentence.`,
 )
 test(
   'a fact with the name of something else',

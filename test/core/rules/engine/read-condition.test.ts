@@ -68,13 +68,13 @@ test(
   'priority, which would leave conditions unasked',
   refused,
   () => requiring({fact: 'urgent', operator: 'equal', value: true, priority: 5}),
-  `${at}.all[0].priority: This name is not allowed here. Possible names: fact, params, operator, value.`,
+  `${at}.all[0].priority: This name is not allowed here. Allowed names: fact, params, operator, value.`,
 )
 test(
   'all and any together',
   refused,
   () => requiring({all: [{fact: 'urgent', operator: 'equal', value: true}], any: []}),
-  `${at}.all[0].any: This name is not allowed here. Possible names: all.`,
+  `${at}.all[0].any: This name is not allowed here. Allowed names: all.`,
 )
 test(
   'a single condition where all or any belongs',
@@ -108,7 +108,7 @@ test(
   'a value outside the closed set',
   refused,
   () => requiring({fact: 'kind', operator: 'oneOf', value: ['praise', 'blame']}),
-  `${at}.all[0].value: blame is not one of the possible values: praise, complaint.`,
+  `${at}.all[0].value: blame is not allowed. Allowed values: praise, complaint.`,
 )
 test(
   'null',
@@ -171,7 +171,7 @@ test(
   'a number within a term',
   refused,
   () => requiring(later({than: 'receivedOn', days: 15})),
-  `${at}.all[0].value.params.days: This must be the name of a parameter, not the number itself. Add the number to parameters and write its name here.`,
+  `${at}.all[0].value.params.days: Use a parameter name instead of a number. Define the number in parameters and enter its name here.`,
 )
 test(
   'a later day by nothing',
@@ -192,7 +192,7 @@ test(
   'an argument a term does not take',
   refused,
   () => requiring(later({than: 'receivedOn', weeks: 'weeks'})),
-  `${at}.all[0].value.params.weeks: later does not take weeks. Possible names: than, days, workingDays, months, years.`,
+  `${at}.all[0].value.params.weeks: later does not accept weeks. Accepted parameters: than, days, workingDays, months, years.`,
   `${at}.all[0].value.params: later requires exactly one of: days, workingDays, months, years.`,
 )
 test(

@@ -27,7 +27,7 @@ test('what the rule compares a fact with can be named, and what there is not is 
 test('an undecided result names what is not recorded, by its name in the language', async (t) => {
   t.deepEqual(await sentences({receivedOn: '2027-01-01'}, '2027-02-05'), [
     'ข้อมูลไม่พอวินิจฉัย เพราะยังไม่ได้บันทึก: วันตอบ',
-    'There is not enough information to decide. Not recorded: day answered.',
+    'There is not enough information to determine a result. Not recorded: day answered.',
   ])
 })
 
@@ -43,7 +43,7 @@ test('an undecided result names the years without a holiday table', async (t) =>
   )
   t.deepEqual(await sentences({receivedOn: '2028-01-03', answeredOn: null}, '2028-02-05', catalogue), [
     'ข้อมูลไม่พอวินิจฉัย เพราะยังไม่มีตารางวันหยุดราชการของปี พ.ศ. 2571',
-    'There is not enough information to decide. There is no holiday calendar for 2028.',
+    'There is not enough information to determine a result. There is no holiday calendar for 2028.',
   ])
 })
 
