@@ -7,7 +7,7 @@ const afterScoring: AppraisalState[] = ['scored', 'forwarded', 'reviewed', 'told
 const afterForwarding = afterScoring.slice(1)
 const underReview: AppraisalState[] = ['scored', 'forwarded']
 const untold: AppraisalState[] = ['under-way', 'scored', 'forwarded', 'reviewed']
-const toldStates: AppraisalState[] = ['told', 'acknowledged']
+export const toldStates: AppraisalState[] = ['told', 'acknowledged']
 
 /** `as` gives the condition under which the reader stands at a place on the form. */
 function allowSuperior(

@@ -6,7 +6,9 @@ import {verifyTrail} from '#services/seals'
 import {send} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {scored, screeningCommittee} from '../../../support/integrity/screening.ts'
+import {person} from '../../../support/people.ts'
 import {appraisalOffice, doJobs, formOf, openRound, sendNow} from '../../../support/performance/appraisals.ts'
+import {officialIn} from '../../../support/personnel/officials.ts'
 import {countQueries} from '../../../support/queries.ts'
 
 const idOf = (address: string) => address.split('/').at(-1) ?? ''
@@ -236,4 +238,28 @@ test('each list of a round is exported by a job', async (t) => {
     await runJobs(deps)
     t.regex((await hr.get(job)).text, /href="\/files\//, name)
   }
+})
+
+test('an HR officer reads the committee’s reasons on their own appraisal only after the result is released', async (t) => {
+  const office = await appraisalOffice(t)
+  const {deps, hr, official} = office
+  const round = await openRound(t, office)
+  const {committeeId, meetingId, secretary} = await screeningCommittee(t, office)
+  const officialId = await officialIn(deps, office.id('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'บุคคล'})
+  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: office.id('จังหวัดมุกดาหาร'), officialId})
+  const appraised = office.nobody.as(cookie)
+  const form = idOf(await scored(t, office, official.id, '4'))
+  await deps.db.updateTable('appraisal').set({officialId}).where('id', '=', form).execute()
+  await send(t, hr, `${round}/screening`, {committeeId, version: '0'})
+  const opinion = 'คะแนนแปดสิบสูงเกินไป'
+  await send(t, secretary, `${round}/opinions`, {meetingId, form, agrees: 'no', opinion})
+  const page = `/appraisal/calibration?round=${idOf(round)}`
+  const {answer} = (await hr.getJson(page)).json().screening.opinions[0]
+  for (const address of [page, answer]) {
+    t.true((await hr.get(address)).text.includes(opinion), address)
+    t.false((await appraised.get(address)).text.includes(opinion), address)
+  }
+  await sendNow(t, hr, answer, {answer: 'kept', answeredOn: '5/4/2570', answerReason: 'ยืนยันคะแนนเดิม'})
+  await send(t, hr, `${round}/results`)
+  t.true((await appraised.get(page)).text.includes(opinion))
 })

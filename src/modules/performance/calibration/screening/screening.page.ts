@@ -6,7 +6,7 @@ import {roundSubject} from '../../round/round.ts'
 import {type Directory, officeNamed, screeningSubject} from '../calibration.ts'
 import type {FollowedRound} from '../rounds-followed.store.ts'
 import type {AppraisalScreeningTable} from '../tables.ts'
-import {type OpinionRow, opinionsOf, visibleScreening} from './screening.store.ts'
+import {listOpinionsForReader, type OpinionRow, visibleScreening} from './screening.store.ts'
 import {answerPath, opinionsPath, screeningPath} from './screening.ts'
 
 type ScreeningPageData = {
@@ -63,10 +63,10 @@ export async function readScreening(
   round: FollowedRound,
   directory: Directory,
   reader: PageReader,
+  readerOfficialId: string | null,
 ) {
   const screening = (await visibleScreening(db, reader.ability, round.id)) ?? null
   const committee = screening === null ? null : await committeeNamed(db, screening.committeeId)
-  // of his own form nobody reads what was said before he is told his result
-  const opinions = screening === null ? [] : await opinionsOf(db, round.id)
+  const opinions = screening === null ? [] : await listOpinionsForReader(db, round.id, readerOfficialId)
   return screeningShown({round, screening, committee, opinions, directory}, reader)
 }

@@ -21,7 +21,7 @@ import {
   screeningFields,
   withdrawOpinion,
 } from './screening.actions.ts'
-import {nameOnForm, opinionsOf, visibleScreening} from './screening.store.ts'
+import {listOpinionsForReader, nameOnForm, visibleScreening} from './screening.store.ts'
 import {answerPath, answers, opinionsPath, roundScreeningPath, screeningKind, screeningPath} from './screening.ts'
 
 export function screeningRoutes(router: Routes, deps: Deps): void {
@@ -98,7 +98,9 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
     path: `${opinionsPath(':id')}/:opinion/withdrawal`,
     async load(ctx: Ctx) {
       const {id} = await roundToOpineOn(ctx, deps)
-      const row = (await opinionsOf(db, id)).find((each) => each.id === ctx.params.opinion)
+      const row = (await listOpinionsForReader(db, id, ctx.state.caller.actor.officialId)).find(
+        (each) => each.id === ctx.params.opinion,
+      )
       if (!row) throw notFound()
       return {id, row}
     },
@@ -111,7 +113,9 @@ export function screeningRoutes(router: Routes, deps: Deps): void {
     path: answerPath(':id', ':opinion'),
     async load(ctx: Ctx) {
       const {id} = await editableFollowedRound(ctx, deps)
-      const row = (await opinionsOf(db, id)).find((each) => each.id === ctx.params.opinion)
+      const row = (await listOpinionsForReader(db, id, ctx.state.caller.actor.officialId)).find(
+        (each) => each.id === ctx.params.opinion,
+      )
       if (!row || row.agrees === 1) throw notFound()
       return {id, row}
     },

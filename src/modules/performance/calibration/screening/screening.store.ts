@@ -1,6 +1,6 @@
 import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
 import {fullName} from '#thai'
-import {resultSubject} from '../../appraisal/appraisal.ts'
+import {resultSubject, toldStates} from '../../appraisal/appraisal.ts'
 import {roundSubject} from '../../round/round.ts'
 import type {AppraisalOpinionTable, AppraisalScreeningTable} from '../tables.ts'
 
@@ -45,12 +45,29 @@ export const opinionsOf = (db: Reader, roundId: string) =>
     .leftJoin('appraisal', 'appraisal.id', 'appraisalOpinion.appraisalId')
     .leftJoin('official', 'official.id', 'appraisal.officialId')
     .selectAll('appraisalOpinion')
+    .select('appraisal.state as appraisalState')
     .select(['official.id as officialId', 'official.title', 'official.firstName', 'official.surname'])
     .where('appraisalOpinion.roundId', '=', roundId)
     .orderBy('appraisalOpinion.id', 'desc')
     .execute()
 
 export type OpinionRow = Awaited<ReturnType<typeof opinionsOf>>[number]
+
+/**
+ * Lists a round's opinions for one reader. The reasons about the reader's own appraisal are left out until its result is
+ * released, because they may state the score. The row itself stays, so that a sole HR officer can finish the round.
+ */
+export async function listOpinionsForReader(
+  db: Reader,
+  roundId: string,
+  readerOfficialId: string | null,
+): Promise<OpinionRow[]> {
+  return (await opinionsOf(db, roundId)).map((row) => {
+    const isOwn = readerOfficialId !== null && row.officialId === readerOfficialId
+    const isReleased = toldStates.some((state) => state === row.appraisalState)
+    return isOwn && !isReleased ? {...row, opinion: null, answerReason: null} : row
+  })
+}
 
 export const lockOpinion = (db: Writer, roundId: string, id: string): Promise<AppraisalOpinionTable | undefined> =>
   lockRow(

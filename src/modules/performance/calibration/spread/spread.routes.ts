@@ -48,7 +48,7 @@ async function loadSpread(ctx: Ctx, deps: Deps) {
       shown.map(({who}) => who),
       [],
     ),
-    screening: await readScreening(deps, round, directory, reading.reader),
+    screening: await readScreening(deps, round, directory, reading.reader, ctx.state.caller.actor.officialId),
   }
   return spreadPage(read, reading)
 }
