@@ -1,6 +1,7 @@
 import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
 import {fullName} from '#thai'
-import {resultSubject, toldStates} from '../../appraisal/appraisal.ts'
+import {toldStates} from '../../appraisal/appraisal.abilities.ts'
+import {resultSubject} from '../../appraisal/appraisal.ts'
 import {roundSubject} from '../../round/round.ts'
 import type {AppraisalOpinionTable, AppraisalScreeningTable} from '../tables.ts'
 
